@@ -45,15 +45,17 @@ interface Trial {
   readonly fault: (leader: NodeId, follower: NodeId) => Fault;
   /** So many are sent while the fault acts. */
   readonly messages: number;
+  /** The fault acts so long at least, however soon a quick machine has sent them. */
+  readonly nsMin?: Nanoseconds;
 }
 
 interface Outcome {
   readonly fault: FaultId;
   readonly leader: NodeId;
   readonly follower: NodeId;
-  /** Sent while the fault acted, in order. */
   /** When the fault was over. */
   readonly endedNs: Nanoseconds;
+  /** Sent while the fault acted, in order. */
   readonly copies: readonly Copy[];
   readonly timersLateMs: readonly number[];
 }
@@ -120,6 +122,7 @@ export async function measureOneWay(folder: string, messages = 1_000): Promise<F
     clients: 2,
     fault: (to, from) => ({ type: 'partition', links: [`${from}>${to}`] }),
     messages,
+    nsMin: 1_500_000_000,
   });
   const count = (from: NodeId, to: NodeId) => {
     const along = copies.filter(({ sender, receiver }) => sender === from && receiver === to);
@@ -140,6 +143,7 @@ export async function measureRate(folder: string, messages = 3_000): Promise<Fau
     valueBytes: 1_024,
     fault: (from, to) => ({ type: 'rate', links: [`${from}>${to}`], bytesPerSecond }),
     messages,
+    nsMin: 2_500_000_000,
   });
   // What waited when the limit ended came at once then.
   const along = copies.filter(
@@ -189,7 +193,8 @@ async function underFault(folder: string, trial: Trial): Promise<Outcome> {
     cluster.setWorkload({ clients, keys: KEYS, valueBytes, readRatio: 0 });
     const fault = await cluster.inject(trial.fault(leader, follower));
     const enough = sent + trial.messages;
-    if (!(await live.until(() => sent >= enough || undefined, WAIT_MS_MAX)))
+    const untilNs = cluster.nowNs + (trial.nsMin ?? 0);
+    if (!(await live.until(({ atNs }) => (sent >= enough && atNs >= untilNs) || undefined, WAIT_MS_MAX)))
       throw new Error(`there were no ${trial.messages} messages within ${WAIT_MS_MAX / 1000} s`);
     await cluster.endFault(fault);
     await cluster.stop('the measuring is over');

@@ -3,27 +3,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import {
-  measureDelay,
-  measureLoss,
-  measureOneWay,
-  measureRate,
-  type FaultBench,
-} from '../../src-main/bench/faults.ts';
+import { measureDelay, measureLoss, measureOneWay, measureRate } from '../../src-main/bench/faults.ts';
 
 /** Whatever the machine does: no delay at all, or one that never changes, is still told from the one asked for. */
 const ALLOWED_MS_MAX = 5;
-const LATE_MS = 0.5;
-
-/** Again where timers were late, three times at most; the one with the most punctual timers counts. */
-async function measureCalmly(folder: string): Promise<FaultBench['delay']> {
-  let best = await measureDelay(folder);
-  for (let again = 0; again < 2 && best.timersLate.deviationMs > LATE_MS; again++) {
-    const next = await measureDelay(folder);
-    if (next.timersLate.deviationMs < best.timersLate.deviationMs) best = next;
-  }
-  return best;
-}
 
 describe('what faults say of themselves is measured', () => {
   let folder: string;
@@ -33,7 +16,7 @@ describe('what faults say of themselves is measured', () => {
   afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
   it('20 ms ± 5 ms show between sending and delivery: mean within 1 ms, deviation within 20 %, in order', async () => {
-    const { messages, meanMs, deviationMs, inOrder, timersLate } = await measureCalmly(folder);
+    const { messages, meanMs, deviationMs, inOrder, timersLate } = await measureDelay(folder);
     expect(messages).toBeGreaterThan(2_500);
     expect(inOrder).toBe(true);
     // On a machine that is busy with other things every waking comes late, as timers show: of the sender, of the door and of the turn.
