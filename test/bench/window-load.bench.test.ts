@@ -61,7 +61,8 @@ function setRates(phases: readonly Phase[], rates: readonly number[]): void {
 }
 
 async function headless(): Promise<Phase[]> {
-  const run = await startCluster(NODES);
+  // As `lab run` has it: the rules are checked while it goes on.
+  const run = await startCluster(NODES, 1, {}, {}, { checked: true });
   try {
     await run.leader();
     run.cluster.watch(0);
@@ -150,10 +151,10 @@ it('A window takes less than half a core and a fifth of the throughput of the cl
   const of = (name: string) => phases.filter((phase) => phase.name === name);
   const rate = (name: string) => median(of(name).map((phase) => phase.opsPerSecond));
   const cores = (name: string) => median(of(name).map(windowCores));
-  // Against the same cluster on the app's own Node: without the app it may run on a quicker one.
-  const share = rate('Cluster') / rate('Home');
+  // Against the quicker of the two: without the app the cluster may run on another Node.
+  const share = rate('Cluster') / Math.max(rate('Home'), rate('headless'));
   console.log(
-    `Cluster open: ${cores('Cluster').toFixed(2)} cores, ${share.toFixed(2)} of the ${rate('Home').toFixed(0)} ops/s while nobody looks; ${rate('headless').toFixed(0)} without the app`,
+    `Cluster open: ${cores('Cluster').toFixed(2)} cores, ${share.toFixed(2)} of the operations (${rate('Home').toFixed(0)} a second while nobody looks, ${rate('headless').toFixed(0)} without the app)`,
   );
   expect(cores('Cluster'), 'window, GPU and main process take more than half a core').toBeLessThanOrEqual(
     CORES_MAX,

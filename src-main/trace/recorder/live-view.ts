@@ -31,6 +31,8 @@ interface Bucket {
   failed: number;
   unknown: number;
   latenciesNs: number[];
+  /** Kept until the bucket changes: sorting half a minute of latencies for each snapshot takes from the cluster that is shown. */
+  summary: OperationBucket | undefined;
 }
 
 export class LiveView implements RecordingListener {
@@ -149,14 +151,16 @@ export class LiveView implements RecordingListener {
     if (this.#waits.length > WAITS_MAX) this.#waits.shift();
   }
 
+  /** The bucket of a moment, about to be changed. */
   #bucket(atNs: Nanoseconds): Bucket {
     const slot = Math.floor(atNs / BUCKET_NS);
     let bucket = this.#buckets.get(slot);
     if (bucket === undefined) {
-      bucket = { invoked: 0, failed: 0, unknown: 0, latenciesNs: [] };
+      bucket = { invoked: 0, failed: 0, unknown: 0, latenciesNs: [], summary: undefined };
       this.#buckets.set(slot, bucket);
       if (this.#buckets.size > 2 * BUCKETS) forgetBelow(this.#buckets, slot - BUCKETS);
     }
+    bucket.summary = undefined;
     return bucket;
   }
 
@@ -166,9 +170,10 @@ export class LiveView implements RecordingListener {
     forgetBelow(this.#buckets, oldest);
     const buckets: OperationBucket[] = [];
     for (let slot = oldest; slot <= newest; slot++) {
-      const { invoked = 0, failed = 0, unknown = 0, latenciesNs = [] } = this.#buckets.get(slot) ?? {};
+      const bucket = this.#buckets.get(slot) ?? this.#bucket(slot * BUCKET_NS);
+      const { invoked, failed, unknown, latenciesNs } = bucket;
       const span = { fromNs: slot * BUCKET_NS, toNs: (slot + 1) * BUCKET_NS };
-      buckets.push(operationBucket(span, { invoked, failed, unknown }, latenciesNs));
+      buckets.push((bucket.summary ??= operationBucket(span, { invoked, failed, unknown }, latenciesNs)));
     }
     return buckets;
   }

@@ -12,21 +12,10 @@ import type { FromRecorder, RecorderFold, RecorderStart, ToRecorder } from '../t
 import { foldSpools } from '../repair.ts';
 import { Limits, traceBytes } from './limits.ts';
 import { LiveView } from './live-view.ts';
+import { restMs, UNWATCHED, WATCHED } from './pace.ts';
 import { TraceRecording } from './recording.ts';
 import { Starvation } from './starvation.ts';
 
-/**
- * How often the spools are looked at while something happens, and up to which wait it doubles while nothing does. Every look ends
- * in a commit, and commits are what recording a little costs; so it is seldom done while nobody watches. More events at once
- * than `backlogEvents` mean that it lags: the next round follows at once.
- */
-interface Pace {
-  readonly busyMs: number;
-  readonly idleMsMax: number;
-  readonly backlogEvents: number;
-}
-const WATCHED: Pace = { busyMs: 40, idleMsMax: 160, backlogEvents: 5_000 };
-const UNWATCHED: Pace = { busyMs: 250, idleMsMax: 500, backlogEvents: 25_000 };
 const ELECTIONS_MAX = 20;
 /** More than this is not left to a process of low priority to close with: somebody waits for it. */
 const CLOSING_BACKLOG_BYTES_MAX = 4 * 1024 * 1024;
@@ -148,13 +137,12 @@ class Recorder {
         this.#resign();
         return;
       }
-      const { recorded, caughtUp } = this.#recording.round();
+      const round = this.#recording.round();
       this.#tellSnapshot();
       this.#tellLimit();
-      const { busyMs, idleMsMax, backlogEvents } = this.#pace;
-      if (recorded > backlogEvents) this.#waitMs = 0;
-      else if (recorded > 0 || !caughtUp) this.#waitMs = busyMs;
-      else this.#waitMs = Math.min(idleMsMax, Math.max(busyMs, this.#waitMs * 2));
+      // A recorder that gives way leaves its backlog in the spools.
+      const backlogBytes = this.#starvation === undefined ? this.#recording.backlogBytes : 0;
+      this.#waitMs = restMs(this.#pace, { ...round, backlogBytes }, this.#waitMs);
       this.#starvation?.rest(this.#waitMs);
       this.#timer = setTimeout(this.#round, this.#waitMs);
     } catch (error) {

@@ -163,11 +163,11 @@ export class TraceRecording {
     return this.#newestNs;
   }
 
-  /** Bytes in the spools that are not in the trace yet. */
   get reachedNs(): Nanoseconds {
     return this.#spools.reachedNs;
   }
 
+  /** Bytes in the spools that are not in the trace yet. */
   get backlogBytes(): number {
     return this.#spools.backlogBytes;
   }
