@@ -1,7 +1,7 @@
 /** The entry of a node process. Forked with `serialization: 'advanced'`; speaks `ToNode` and `FromNode` over IPC. */
 import { LOAD_PROTOCOL } from '../consensus/load-protocol.ts';
 import { connectToParent } from './child.ts';
-import { compileSoon } from './compiled-soon.ts';
+import { compileSoon, whenBusy } from './compiled-soon.ts';
 import { NodeProcess } from './node-process.ts';
 import type { FromNode, ToNode } from './node-messages.ts';
 
@@ -23,9 +23,8 @@ async function obey(message: ToNode): Promise<void> {
     case 'start': {
       if (node !== undefined) throw new Error('this node process has been started already');
       const running = await LOAD_PROTOCOL[message.protocol]();
-      // Not before, or what loads modules would be compiled so, too; and not later, or what has run by then would not be.
-      compileSoon();
       node = new NodeProcess(message, running);
+      whenBusy(() => node?.applied ?? 0, compileSoon);
       node.run().then((hash) => say({ kind: 'ready', ...(hash === undefined ? {} : { hash }) }), fail);
       return;
     }

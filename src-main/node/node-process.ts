@@ -146,6 +146,11 @@ export class NodeProcess {
     return this.#hash;
   }
 
+  /** The index of the last entry that was applied. */
+  get applied(): number {
+    return this.#machine.applied;
+  }
+
   operator(command: OperatorInput, cause: EventId): void {
     this.#host.operator(command, cause);
   }

@@ -52,6 +52,11 @@ export class LoadProcess {
     await this.#session.ready();
   }
 
+  /** Operations that the workload has begun. */
+  get begun(): number {
+    return this.#workload.begun;
+  }
+
   /** The address book has changed. */
   readdress(members: readonly PeerAddress[]): void {
     this.#session.readdress(members);

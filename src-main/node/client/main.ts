@@ -1,10 +1,9 @@
 /** The entry of the load process. Forked with `serialization: 'advanced'`; speaks `ToLoad` and `FromLoad` over IPC. */
 import { connectToParent } from '../child.ts';
-import { compileSoon } from '../compiled-soon.ts';
+import { compileSoon, whenBusy } from '../compiled-soon.ts';
 import type { FromLoad, ToLoad } from '../node-messages.ts';
 import { LoadProcess } from './load-process.ts';
 
-compileSoon();
 let load: LoadProcess | undefined;
 
 const { say, fail } = connectToParent<FromLoad>({
@@ -17,6 +16,7 @@ process.on('message', (message: ToLoad) => {
     case 'start':
       if (load !== undefined) throw new Error('this load process has been started already');
       load = new LoadProcess(message);
+      whenBusy(() => load?.begun ?? 0, compileSoon);
       load.run().then(() => say({ kind: 'ready' }), fail);
       return;
     case 'workload':

@@ -59,6 +59,11 @@ export class Workload {
     this.#restMs = restMs;
   }
 
+  /** Operations begun by all clients together. */
+  get begun(): number {
+    return this.#begun.reduce((sum, begun) => sum + begun, 0);
+  }
+
   /** Calls that were due by the shape before and have not begun are off. */
   set(shape: WorkloadShape): void {
     this.#shape = shape;

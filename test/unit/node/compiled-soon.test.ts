@@ -1,0 +1,19 @@
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { whenBusy } from '../../../src-main/node/compiled-soon.ts';
+
+it.each([
+  { what: 'a calm workload', looks: [15, 15, 15, 15], times: 0 },
+  { what: 'catching up at once', looks: [0, 5_000, 0, 5_000], times: 0 },
+  { what: 'one client without a pause', looks: [0, 60, 60, 60, 60], times: 1 },
+])('$what makes a process busy $times times', ({ looks, times }) => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const act = vi.fn();
+  let operations = 1_000;
+  whenBusy(() => operations, act);
+  for (const more of looks) {
+    operations += more;
+    vi.advanceTimersByTime(100);
+  }
+  expect(act).toHaveBeenCalledTimes(times);
+});
