@@ -18,16 +18,20 @@ export const KEY_LENGTH_MAX = 256;
 export const VALUE_LENGTH_MAX = 64 * 1024;
 
 const DESCRIBED_LENGTH_MAX = 40;
+/** A put whose key and value are printable ASCII without escapes: it needs no parser, and its value is not copied. */
+const PLAIN_PUT = /^\{"op":"put","key":"([ !#-[\]-~]*)","value":"([ !#-[\]-~]*)"\}$/;
 
 /** @throws RangeError when key or value is missing or too long: such a command must not enter the log */
 export function encodeCommand(command: KeyCommand): string {
-  const checked = readCommand({ ...command });
+  const checked = readCommand(command);
   if (isBadCommand(checked)) throw new RangeError(checked.error);
   return JSON.stringify(checked);
 }
 
 /** Never throws: what stands in the log must be dealt with by every replica in the same way. */
 export function decodeCommand(text: string): KeyCommand | BadCommand {
+  const put = PLAIN_PUT.exec(text);
+  if (put !== null) return readCommand({ op: 'put', key: put[1], value: put[2] });
   let parsed: unknown;
   try {
     parsed = JSON.parse(text);

@@ -1,6 +1,7 @@
 import type { Milliseconds, NodeId, OperationId } from '../../consensus/replica.ts';
 import type { Answer } from '../host/ports.ts';
 import type { PeerAddress } from '../node-messages.ts';
+import { Passing } from '../passing.ts';
 import type { Operation } from './operation.ts';
 import type { ClientClock, ClientLine, Connect } from './ports.ts';
 
@@ -33,7 +34,7 @@ export class NodeLine {
   readonly #patienceFor: (operation: Operation) => Milliseconds;
   readonly #line: ClientLine;
   #staged: Operation[] = [];
-  readonly #inFlight = new Map<OperationId, Attempt>();
+  readonly #inFlight = new Passing<OperationId, Attempt>();
   #silent = false;
   /** When the latest of the operations was sent that were answered. */
   #answeredSentMs: Milliseconds = -Infinity;
@@ -144,7 +145,7 @@ export class NodeLine {
   }
 
   #takeInFlight(): readonly Operation[] {
-    const lost = Array.from(this.#inFlight.values(), ({ operation }) => operation);
+    const lost = this.#inFlight.values().map(({ operation }) => operation);
     this.#inFlight.clear();
     this.#silent = false;
     return lost;

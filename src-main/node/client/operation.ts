@@ -48,9 +48,19 @@ export interface Operation extends Invocation {
 }
 
 export function newOperation(invocation: Invocation): Operation {
+  // Field by field: a spread would keep most of them outside of the object, where they are slower.
+  const { id, call, data, done, read, preferred, invokedMs, invokeSeq, invokeId } = invocation;
   return {
-    ...invocation,
-    isBound: invocation.read === 'stale' || invocation.call.only === true,
+    id,
+    call,
+    data,
+    done,
+    read,
+    preferred,
+    invokedMs,
+    invokeSeq,
+    invokeId,
+    isBound: read === 'stale' || call.only === true,
     attempts: 0,
     unanswered: 0,
     lates: 0,
@@ -99,6 +109,9 @@ export function invokePayload(
   waitedNs?: Nanoseconds,
 ): EventPayload {
   const client = clientOf(operation);
+  // The call of every workload is spared the spreads.
+  if (call.call === 'put' && waitedNs === undefined)
+    return { kind: 'invoke', operation, client, call: 'put', key: call.key, value: call.value };
   const waited = waitedNs === undefined ? undefined : { waitedNs };
   if (call.call !== 'get') {
     const { only: _, ...said } = call;
@@ -111,6 +124,9 @@ export function invokePayload(
 
 export function completePayload({ id, call, attempts }: Operation, completion: Completion): EventPayload {
   const { outcome, value, index, node, error, read } = completion;
+  // A put that went well is spared the spreads.
+  if (call.call === 'put' && index !== null && read === 'log' && node !== null && error === null)
+    return { kind: 'complete', operation: id, outcome, index, node, attempts };
   return {
     kind: 'complete',
     operation: id,

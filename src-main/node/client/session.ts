@@ -3,6 +3,7 @@ import { eventId } from '../../trace/model/events.ts';
 import type { EventId, Nanoseconds } from '../../trace/model/events.ts';
 import type { Answer, Recorder } from '../host/ports.ts';
 import type { ClientCall, PeerAddress } from '../node-messages.ts';
+import { Passing } from '../passing.ts';
 import { LeaderSearch } from './leader-search.ts';
 import { NodeLine, type NodeLineEvents } from './node-line.ts';
 import { NodeRing } from './node-ring.ts';
@@ -65,7 +66,7 @@ export class ClientSession {
   readonly #sweepMs: Milliseconds;
   readonly #ring: NodeRing;
   /** In the order of their invocation, so that the first to run out of time stands first. */
-  readonly #underWay = new Set<Operation>();
+  readonly #underWay = new Passing<Operation, Operation>();
   readonly #search: LeaderSearch;
   #isFlushing = false;
   #isSweeping = false;
@@ -140,14 +141,17 @@ export class ClientSession {
     const data = encodedCommand(call);
     const head = this.#recorder.record(invokePayload(id, call, options.waitedNs), 0, options.cause);
     const operation = newOperation({
-      ...{ id, call, data, done },
+      id,
+      call,
+      data,
+      done,
       read: readHow(call, this.#reads),
       preferred: options.node,
       invokedMs: this.#clock.now(),
       invokeSeq: head.seq,
       invokeId: eventId(head),
     });
-    this.#underWay.add(operation);
+    this.#underWay.set(operation, operation);
     this.#sweepSoon();
     if (operation.preferred === undefined) this.#toServer(operation);
     else this.#toPreferred(operation, operation.preferred);
@@ -301,7 +305,7 @@ export class ClientSession {
     if (this.#retries) this.#askElsewhere(nowMs);
     const before = nowMs - this.#timeoutMs;
     let expired = false;
-    for (const operation of this.#underWay) {
+    for (const operation of this.#underWay.values()) {
       if (operation.invokedMs > before) break;
       expired = true;
       this.#timeOut(operation);

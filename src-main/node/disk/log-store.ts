@@ -122,18 +122,20 @@ export class LogStore implements Disk {
   /** A failed write leaves the store unusable: what is durable is unknown, and the process must end. */
   write(batch: readonly Persist[], done: () => void): void {
     if (this.#failpoints.armed) this.#failpoints.pass({ at: 'write-begin', batch });
+    let digest: number;
     try {
       this.#durability.prepare(this.#database);
       this.#begin.run();
       for (const persist of batch) this.#run(persist);
       if (this.#failpoints.armed) this.#failpoints.pass({ at: 'write-open', batch });
-      this.#durability.announce(this.#lastRows.digest);
+      digest = this.#lastRows.digest;
+      this.#durability.announce(digest);
       this.#commit.run();
       this.#durability.sync();
     } catch (error) {
       throw failedWrite(this.file, error);
     }
-    const frames = this.#durability.committed(this.#lastRows.digest);
+    const frames = this.#durability.committed(digest);
     if (frames > checkpointFrames && !this.#durability.checkpointsOff) this.#checkpoint();
     for (const persist of batch) this.#facts.absorb(persist);
     if (this.#failpoints.armed) this.#failpoints.pass({ at: 'write-durable', batch });

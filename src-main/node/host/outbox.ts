@@ -1,6 +1,6 @@
 import type { Message } from '../../consensus/replica.ts';
 import { eventId } from '../../trace/model/events.ts';
-import type { EventId } from '../../trace/model/events.ts';
+import type { EventId, EventPayload } from '../../trace/model/events.ts';
 import type { Failpoints } from './failpoints.ts';
 import type { Answer, ClientLink, Envelope, Network, Parcel, Recorder } from './ports.ts';
 import { recordedBody } from './recorded-body.ts';
@@ -58,19 +58,7 @@ export class Outbox<P extends Parcel> {
   /** An answer to a client that has gone is neither recorded nor sent. */
   stageAnswer(client: ClientLink, answer: Answer, step: number, cause: EventId | undefined): void {
     if (client.gone) return;
-    const { operation, outcome, index, reason, read } = answer;
-    this.#recorder.record(
-      {
-        kind: 'answer',
-        operation,
-        outcome,
-        ...(index === null ? undefined : { index }),
-        ...(reason === null ? undefined : { reason }),
-        ...(read === 'log' ? undefined : { read }),
-      },
-      step,
-      cause,
-    );
+    this.#recorder.record(answerPayload(answer), step, cause);
     this.#answers.push({ client, answer });
   }
 
@@ -117,4 +105,18 @@ export class Outbox<P extends Parcel> {
     const id = eventId({ source: message.from, incarnation, seq });
     this.#recorder.record({ kind: 'drop', message: id, reason }, step, id);
   }
+}
+
+function answerPayload({ operation, outcome, index, reason, read }: Answer): EventPayload {
+  // A write that went well is spared the spreads.
+  if (index !== null && reason === null && read === 'log')
+    return { kind: 'answer', operation, outcome, index };
+  return {
+    kind: 'answer',
+    operation,
+    outcome,
+    ...(index === null ? undefined : { index }),
+    ...(reason === null ? undefined : { reason }),
+    ...(read === 'log' ? undefined : { read }),
+  };
 }

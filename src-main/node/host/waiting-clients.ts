@@ -1,12 +1,13 @@
 import type { Entry, OperationId, Reply } from '../../consensus/replica.ts';
 import type { EventId } from '../../trace/model/events.ts';
+import { Passing } from '../passing.ts';
 import type { Outbox } from './outbox.ts';
 import type { Answer, ClientLink, MachineResult, Parcel, Request } from './ports.ts';
 
 /** The clients whose operations are under way here, and what they are told in the end. */
 export class WaitingClients<P extends Parcel> {
   readonly #outbox: Outbox<P>;
-  readonly #waiting = new Map<OperationId, ClientLink>();
+  readonly #waiting = new Passing<OperationId, ClientLink>();
 
   constructor(outbox: Outbox<P>) {
     this.#outbox = outbox;
@@ -41,7 +42,7 @@ export class WaitingClients<P extends Parcel> {
   /** The replica refused an operation, or cannot say what becomes of it. @returns whether it was one of these */
   answerReply(reply: Reply, step: number, cause: EventId | undefined): boolean {
     const { id: operation, reason } = reply;
-    if (!this.#waiting.has(operation)) return false;
+    if (this.#waiting.get(operation) === undefined) return false;
     const nothing = { operation, value: null, index: null, reason, read: 'log' } as const;
     const leader = reply.kind === 'redirect' ? (reply.leader ?? null) : null;
     const outcome = reply.kind === 'uncertain' ? 'uncertain' : 'refused';

@@ -1,6 +1,6 @@
 /** Stands where a spool stands while nothing is to be recorded: what recording costs is measured against it. */
 import type { EventHead, EventId, EventPayload, Nanoseconds, SourceId } from '../model/events.ts';
-import { SpoolWriter } from './writer.ts';
+import { eventHead, SpoolWriter } from './writer.ts';
 import type { SpoolOptions } from './writer.ts';
 
 /** Where a process records its events. */
@@ -13,14 +13,14 @@ export function openSpool(options: SpoolOptions, untraced = false): Spool {
 
 /** Numbers events, so that they can still name each other, and forgets them. */
 export class Unrecorded implements Spool {
-  readonly #source: SourceId;
-  readonly #incarnation: number;
+  readonly source: SourceId;
+  readonly incarnation: number;
   readonly #originNs: bigint;
   #seq = 0;
 
   constructor({ source, incarnation, originNs }: Omit<SpoolOptions, 'folder'>) {
-    this.#source = source;
-    this.#incarnation = incarnation;
+    this.source = source;
+    this.incarnation = incarnation;
     this.#originNs = originNs;
   }
 
@@ -29,13 +29,12 @@ export class Unrecorded implements Spool {
   }
 
   nextId(): EventId {
-    return `${this.#source}/${this.#incarnation}/${this.#seq + 1}`;
+    return `${this.source}/${this.incarnation}/${this.#seq + 1}`;
   }
 
   /** An event that nobody will read has no time of its own: 0, unless it was given one. */
   record(_payload: EventPayload, step: number, cause?: EventId, atNs: Nanoseconds = 0): EventHead {
-    const head = { source: this.#source, incarnation: this.#incarnation, seq: ++this.#seq, atNs, step };
-    return cause === undefined ? head : { ...head, cause };
+    return eventHead(this, ++this.#seq, atNs, step, cause);
   }
 
   flush(): void {

@@ -17,6 +17,19 @@ export interface SpoolOptions {
   partBytes?: number | undefined;
 }
 
+/** Both forms are written out, because a spread costs more than the rest of the head. */
+export function eventHead(
+  { source, incarnation }: Pick<EventHead, 'source' | 'incarnation'>,
+  seq: number,
+  atNs: Nanoseconds,
+  step: number,
+  cause: EventId | undefined,
+): EventHead {
+  return cause === undefined
+    ? { source, incarnation, seq, atNs, step }
+    : { source, incarnation, seq, atNs, step, cause };
+}
+
 /**
  * Buffers events and writes them as one frame per flush. An event is on its way to the trace once `flush` has returned: the
  * page cache keeps it whatever happens to the process, so messages whose sending was recorded may leave then.
@@ -81,8 +94,7 @@ export class SpoolWriter {
   record(payload: EventPayload, step: number, cause?: EventId, atNs: Nanoseconds = this.now()): EventHead {
     const seq = ++this.#seq;
     this.#pending += `${atNs}\t${step}\t${cause ?? ''}\t${JSON.stringify(payload)}\n`;
-    const head = { source: this.source, incarnation: this.incarnation, seq, atNs, step };
-    return cause === undefined ? head : { ...head, cause };
+    return eventHead(this, seq, atNs, step, cause);
   }
 
   /**

@@ -120,3 +120,17 @@ describe('running a command', () => {
     expect([...store]).toEqual([['lamp', 'on']]);
   });
 });
+
+it('A put is read alike with the parser and without it, whatever its key and value hold', () => {
+  const text = fc.string({
+    unit: fc.constantFrom('a', ' ', '"', '\\', '}', ',', '\n', 'é', '~'),
+    maxLength: 4,
+  });
+  fc.assert(
+    fc.property(text, text, (key, value) => {
+      const written = JSON.stringify({ op: 'put', key, value });
+      expect(decodeCommand(written)).toEqual(decodeCommand(` ${written}`));
+    }),
+    { seed: 1, numRuns: 1_000 },
+  );
+});
