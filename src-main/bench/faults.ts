@@ -41,6 +41,8 @@ interface Copy {
 interface Trial {
   readonly options?: Partial<ProtocolOptions>;
   readonly clients: number;
+  /** Absent: clients call without a pause. */
+  readonly perSecond?: number;
   readonly valueBytes?: number;
   readonly fault: (leader: NodeId, follower: NodeId) => Fault;
   /** So many are sent while the fault acts. */
@@ -134,12 +136,14 @@ export async function measureOneWay(folder: string, messages = 1_000): Promise<F
   return { along: count(follower, leader), back: count(leader, follower) };
 }
 
-export async function measureRate(folder: string, messages = 3_000): Promise<FaultBench['rate']> {
+export async function measureRate(folder: string, messages = 400): Promise<FaultBench['rate']> {
   const bytesPerSecond = 20_000;
   const { copies, endedNs, leader, follower } = await underFault(folder, {
     // Heartbeats wait behind entries on the slow link, and a follower that stands for election must not depose the leader that is measured.
     options: { electionTimeoutMs: { min: 1_000, max: 2_000 }, preVote: true, checkQuorum: true },
     clients: 8,
+    // More than twice what passes, in single entries: a batch of all that a quick machine writes would take longer than the measuring.
+    perSecond: 40,
     valueBytes: 1_024,
     fault: (from, to) => ({ type: 'rate', links: [`${from}>${to}`], bytesPerSecond }),
     messages,
@@ -189,8 +193,8 @@ async function underFault(folder: string, trial: Trial): Promise<Outcome> {
     const leader = await live.until(leaderOf, WAIT_MS_MAX);
     const follower = nodes().find((node) => node !== leader);
     if (leader === undefined || follower === undefined) throw new Error('nobody was elected');
-    const { clients, valueBytes = VALUE_BYTES } = trial;
-    cluster.setWorkload({ clients, keys: KEYS, valueBytes, readRatio: 0 });
+    const { clients, perSecond, valueBytes = VALUE_BYTES } = trial;
+    cluster.setWorkload({ clients, perSecond, keys: KEYS, valueBytes, readRatio: 0 });
     const fault = await cluster.inject(trial.fault(leader, follower));
     const enough = sent + trial.messages;
     const untilNs = cluster.nowNs + (trial.nsMin ?? 0);
