@@ -105,7 +105,9 @@ export class Performer {
       case 'workload': {
         const { kind: _, ...workload } = command;
         this.#setWorkload(unsaid.workload ?? workload);
-        return { text: command.clients === 0 ? 'The workload is off.' : `${command.clients} clients write.` };
+        const { clients, perSecond } = workload;
+        const rate = perSecond === undefined ? '' : `, ${perSecond} times a second in all`;
+        return { text: clients === 0 ? 'The workload is off.' : `${clients} clients write${rate}.` };
       }
       case 'put':
       case 'get':
@@ -174,7 +176,7 @@ export class Performer {
       case 'release': {
         const { node, which, how } = command;
         const messages = await this.#cluster.release(node, which, how, cause);
-        const what = `${messages} held ${messages === 1 ? 'message' : 'messages'} of ${node}`;
+        const what = `${messages} held ${messages === 1 ? 'message' : 'messages'} to ${node}`;
         return { text: `${what}: ${how === 'drop' ? 'dropped' : 'delivered'}.` };
       }
     }

@@ -187,7 +187,10 @@ function absentNode(id: NodeId): NodeState {
 function reduceOperator(state: ClusterState, event: Extract<TraceEvent, { kind: 'operator' }>): void {
   if (event.refused !== undefined) return;
   const command = toldCommand(event.command);
-  if (command?.kind === 'workload') state.clients = command.clients;
+  if (command?.kind !== 'workload') return;
+  state.clients = command.clients;
+  if (command.clients > 0 && command.perSecond !== undefined) state.perSecond = command.perSecond;
+  else delete state.perSecond;
 }
 
 function reduceNode(node: NodeState, event: TraceEvent): void {

@@ -164,4 +164,6 @@ export interface ClusterState {
   operations: { invoked: number; acknowledged: number; failed: number; unknown: number };
   /** How many clients the workload has now. */
   clients: number;
+  /** Operations that are due a second; absent where clients call without a pause, and in keyframes of earlier versions. */
+  perSecond?: number;
 }

@@ -7,7 +7,7 @@ import type { RunMoment } from './commands.ts';
 
 export type ToldCommand =
   | { readonly kind: 'wait' | 'end' }
-  | { readonly kind: 'workload'; readonly clients: number }
+  | { readonly kind: 'workload'; readonly clients: number; readonly perSecond?: number }
   | { readonly kind: 'stepping' | 'stop-at-finding'; readonly on: boolean }
   | { readonly kind: 'inject'; readonly fault: unknown; readonly forMs: number | undefined }
   | {
@@ -40,7 +40,9 @@ export function toldCommand(command: object): ToldCommand | undefined {
       return { kind: fields['kind'] };
     case 'workload': {
       const clients = numberIn(fields, 'clients');
-      return clients === undefined ? undefined : { kind: 'workload', clients };
+      if (clients === undefined) return undefined;
+      const { perSecond } = fields;
+      return { kind: 'workload', clients, ...(typeof perSecond === 'number' ? { perSecond } : {}) };
     }
     case 'stepping':
     case 'stop-at-finding':

@@ -7,8 +7,7 @@ import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useChecksStore } from '../checks/checks-store.ts';
 import { onSelectedNode } from './on-selected-node.ts';
-
-export const WORKLOADS = [0, 8, 64] as const;
+import { WORKLOADS } from './workloads.ts';
 
 const ALIVE = new Set(['starting', 'running', 'paused']);
 const DOWN = new Set(['killed', 'stopped', 'failed']);
@@ -142,13 +141,13 @@ export function clusterCommands(): CommandDefinition[] {
       },
       run: () => control.execute({ kind: 'stop-at-finding', on: checks.live?.stopsAtFinding !== true }),
     },
-    ...WORKLOADS.map((clients): CommandDefinition => ({
-      id: `workload.${clients}`,
-      title: clients === 0 ? 'Workload off' : `Workload of ${clients} clients`,
+    ...WORKLOADS.map(({ id, title, workload }): CommandDefinition => ({
+      id: `workload.${id}`,
+      title,
       group: 'Cluster',
       keys: [],
       when: () => control.ready,
-      run: () => control.execute({ kind: 'workload', clients }),
+      run: () => control.execute({ kind: 'workload', ...workload }),
     })),
   ];
 }

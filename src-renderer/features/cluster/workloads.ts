@@ -1,0 +1,21 @@
+/** The workloads that the window offers. */
+
+export interface WorkloadChoice {
+  /** Its command is `workload.ID`. */
+  readonly id: string;
+  readonly label: string;
+  readonly title: string;
+  readonly workload: { readonly clients: number; readonly perSecond?: number };
+}
+
+export const WORKLOADS: readonly WorkloadChoice[] = [
+  { id: '0', label: 'Off', title: 'Workload off', workload: { clients: 0 } },
+  {
+    id: 'steady',
+    label: '50/s',
+    title: 'Workload of 50 writes a second',
+    workload: { clients: 8, perSecond: 50 },
+  },
+  { id: '8', label: '8 clients', title: 'Workload of 8 clients', workload: { clients: 8 } },
+  { id: '64', label: '64', title: 'Workload of 64 clients', workload: { clients: 64 } },
+];
