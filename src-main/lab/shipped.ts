@@ -15,9 +15,12 @@ export function profileSummaries(): ProfileSummary[] {
   }));
 }
 
+/** Read once: the lab answers nobody meanwhile, and Home asks each time that it is shown. */
+let scenarios: ScenarioSummary[] | undefined;
+
 /** Scenarios of planted bugs are titled by what happens in them: their names would say what there is to find. */
 export function scenarioSummaries(): ScenarioSummary[] {
-  return [...shippedScenarios(), ...bugScenarios()].map(({ name, scenario }) => ({
+  scenarios ??= [...shippedScenarios(), ...bugScenarios()].map(({ name, scenario }) => ({
     name,
     group: scenario.group,
     title: scenario.title,
@@ -25,6 +28,7 @@ export function scenarioSummaries(): ScenarioSummary[] {
     nodes: scenario.cluster.nodes,
     profile: scenario.cluster.profile,
   }));
+  return scenarios;
 }
 
 /** Curves that others have published. */
