@@ -43,10 +43,7 @@ export const useFollowingStore = defineStore('following', () => {
     target.value = next;
     followed.value = null;
     error.value = null;
-    const found = await look();
-    if (!found) return;
-    reveal(found);
-    announcer.announce(`Following: ${found.title}.`);
+    await look();
   }
 
   /**
@@ -71,21 +68,25 @@ export const useFollowingStore = defineStore('following', () => {
     error.value = null;
   }
 
-  /** What was found; null also where somebody wants something else by now. */
-  async function look(): Promise<Followed | null> {
+  /** Whichever look finds it first reveals it: on a live run the next look may overtake the first, or the first may come before the recorder. */
+  async function look(): Promise<void> {
     const wanted = target.value;
-    if (!wanted) return null;
+    if (!wanted) return;
     const number = ++wish;
     try {
       const found = await ask(wanted);
-      if (number !== wish) return null;
+      if (number !== wish) return;
+      const isFirst = followed.value === null;
       followed.value = found;
       if (found === null) refuse(`${nameOf(wanted, run.words)} is not in this trace.`);
-      return found;
+      else if (isFirst) {
+        error.value = null;
+        reveal(found);
+        announcer.announce(`Following: ${found.title}.`);
+      }
     } catch (cause) {
       // What was found before stays: the next look may be answered.
       if (number === wish && followed.value === null) refuse(sentenceOf(cause));
-      return null;
     }
   }
 
