@@ -79,6 +79,8 @@ export interface ScenarioVerdict {
   text: string;
   /** The expectation that was the first not to be met, and when that was seen. */
   firstUnmet?: { text: string; atNs: number };
+  /** The mistake that was planted in the nodes, a sentence. */
+  planted?: string;
 }
 
 /** Whether a trace from elsewhere is sound: read through once, by a process of its own. */

@@ -59,6 +59,8 @@ export interface LiveRunEvents {
 }
 
 export class LiveRun {
+  /** The planted bug, unless an exercise asks for it. */
+  readonly toldBug: PlantedBug | undefined;
   readonly header: RunHeader;
   readonly traceFile: string;
   readonly folder: string;
@@ -98,6 +100,7 @@ export class LiveRun {
     this.#scenario = plan.scenario;
     this.exercise = plan.exercise;
     this.#options = plan.options;
+    this.toldBug = plan.exercise === undefined ? plan.bug : undefined;
     if (plan.scenario !== undefined) this.#memory = new MemoryLog(() => cluster.processes);
     this.#performer = new Performer(cluster, live);
   }

@@ -174,7 +174,7 @@ export class LiveRuns {
     // A lab that is being closed does not wait for that.
     if (judge !== undefined && !this.#closed) {
       await judge().then(
-        (result) => keepVerdict(live.folder, result),
+        (result) => keepVerdict(live.folder, result, live.toldBug),
         (error: Error) => this.#told.failed(error.message),
       );
       this.#told.changed();

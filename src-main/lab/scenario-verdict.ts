@@ -3,20 +3,24 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
 import type { ScenarioVerdict } from '../api/contract.ts';
+import { BUG_NOTES } from '../node/bug-notes.ts';
+import type { PlantedBug } from '../node/planted-bugs.ts';
 import type { ScenarioResult } from '../scenarios/judge.ts';
 
 const noteSchema = z.object({
   ok: z.boolean(),
   text: z.string(),
   firstUnmet: z.object({ text: z.string(), atNs: z.number() }).optional(),
+  planted: z.string().optional(),
 });
 
 function noteIn(folder: string): string {
   return path.join(folder, 'verdict.json');
 }
 
-export function keepVerdict(folder: string, result: ScenarioResult): void {
-  writeFileSync(noteIn(folder), JSON.stringify(verdictOf(result)));
+export function keepVerdict(folder: string, result: ScenarioResult, bug?: PlantedBug): void {
+  const planted = bug && BUG_NOTES[bug].mistake;
+  writeFileSync(noteIn(folder), JSON.stringify({ ...verdictOf(result), planted }));
 }
 
 /** undefined where no scenario was judged, or its note cannot be read. */
@@ -37,9 +41,7 @@ export function verdictOf({
   expectations,
   findings,
 }: Pick<ScenarioResult, 'ok' | 'interrupted' | 'failure' | 'expectations' | 'findings'>): ScenarioVerdict {
-  const count = expectations.length;
-  if (ok)
-    return { ok, text: count === 0 ? 'Done; it expects nothing.' : `All ${count} expectations were met.` };
+  if (ok) return { ok, text: asExpected(expectations.length, findings.length) };
   const unjudged = expectations.filter(({ judged }) => judged === false);
   const unmet = expectations.filter(({ met, judged }) => !met && judged !== false);
   const wrong = [
@@ -58,4 +60,10 @@ export function verdictOf({
     .flatMap(({ text, atMs }) => (atMs === undefined ? [] : [{ text, atNs: Math.round(atMs * 1e6) }]))
     .sort((a, b) => a.atNs - b.atNs);
   return { ok, text: sentences.join(' '), ...(first === undefined ? {} : { firstUnmet: first }) };
+}
+
+function asExpected(expectations: number, findings: number): string {
+  if (findings > 0) return 'A rule was broken, as the scenario expects.';
+  if (expectations === 0) return 'Done; it expects nothing.';
+  return expectations === 1 ? 'Its expectation was met.' : `All ${expectations} expectations were met.`;
 }

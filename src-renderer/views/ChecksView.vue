@@ -103,6 +103,10 @@ onUnmounted(dispose);
           aria-label="Findings, in order of time"
         >
           <h2 class="heading px-4 pt-3">Findings</h2>
+          <details v-if="run.summary?.verdict?.planted" :key="run.runId ?? ''" class="px-4 pt-2">
+            <summary class="cursor-pointer text-accent">A bug was planted in these nodes. Which one?</summary>
+            <p class="mt-1">{{ run.summary.verdict.planted }}</p>
+          </details>
           <p v-if="checks.findings.length === 0" class="px-4 py-3 text-t2">{{ nothingFound }}</p>
           <FindingsList
             v-else

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { count } from '../../wording/figures.ts';
+import { counted } from '../../wording/figures.ts';
 import { VERDICTS } from '../../wording/verdicts.ts';
 import type { RuleRow } from './known-checks.ts';
 import VerdictMark from './VerdictMark.vue';
@@ -19,7 +19,7 @@ const counts = computed(() =>
   <ul class="flex min-h-7 items-center gap-4" aria-label="Verdicts">
     <li v-for="one in counts" :key="one.verdict" class="flex items-center gap-1.5">
       <VerdictMark :verdict="one.verdict" />
-      <span class="mono">{{ count(one.rules) }}</span>
+      <span>{{ counted(one.rules, 'rule') }}</span>
     </li>
     <li v-if="counts.length === 0" class="text-t2">Not checked yet</li>
   </ul>

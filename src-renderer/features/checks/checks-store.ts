@@ -99,7 +99,8 @@ export const useChecksStore = defineStore('checks', () => {
     },
     { flush: 'sync' },
   );
-  watch(() => [run.info, live.value?.findings], look, { immediate: true });
+  // The disks of a scenario's nodes are judged after its trace was closed, and may add findings.
+  watch(() => [run.info, live.value?.findings, run.summary?.findings], look, { immediate: true });
   // What was checked while it was recorded is not all of it.
   watch(
     () => run.live,

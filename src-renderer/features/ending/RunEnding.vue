@@ -39,7 +39,7 @@ const isEmpty = computed(
       <li
         v-for="moment in ending.moments"
         :key="`${moment.atNs} ${moment.text}`"
-        class="flex max-w-72 min-w-0"
+        class="flex max-w-96 min-w-0"
       >
         <button
           type="button"

@@ -76,7 +76,7 @@ export function toldMoments(
   if (firstFinding) {
     const { atNs, event, rule, text } = firstFinding;
     told.push({
-      ...{ atNs, text: `first finding: ${ruleName(rule)}`, more: text, isWrong: true },
+      ...{ atNs, text: `first finding: “${ruleName(rule)}” is broken`, more: text, isWrong: true },
       ...item('event', event),
     });
   }

@@ -51,3 +51,15 @@ it('is read as it was kept, and notes of earlier labs are read too', () => {
   writeFileSync(path.join(folder, 'verdict.json'), JSON.stringify(earlier));
   expect(verdictIn(folder)).toEqual(earlier);
 });
+
+it('does not call a run with a planted bug a success, and keeps what the mistake was', () => {
+  const met = { ...PLAIN, ok: true, expectations: [{ text: 'a finding', met: true, measured: '1' }] };
+  expect(verdictOf(met).text).toBe('Its expectation was met.');
+  const findings = [{ rule: 'committed-is-durable', text: 'n1 committed too early' }];
+  keepVerdict(folder, { ...met, findings } as unknown as ScenarioResult, 'ack-before-durable');
+  expect(verdictIn(folder)).toEqual({
+    ok: true,
+    text: 'A rule was broken, as the scenario expects.',
+    planted: 'A follower acknowledges entries before they are on its disk.',
+  });
+});

@@ -39,12 +39,14 @@ describe('the key moments in words', () => {
       'leader n3 lost',
       '506 ms without an answer',
       'next commit, n2 leads',
-      'first finding: Lease and ReadIndex',
+      'first finding: “Lease and ReadIndex” is broken',
       'not met: no finding',
     ]);
     expect(texts(NONE)).toEqual([]);
     const early = { ...CRASH.firstFinding, atNs: 1.5e9 } as KeyMoments['firstFinding'];
-    expect(texts({ ...CRASH, firstFinding: early })[0]).toBe('first finding: Lease and ReadIndex');
+    expect(texts({ ...CRASH, firstFinding: early })[0]).toBe(
+      'first finding: “Lease and ReadIndex” is broken',
+    );
     const short = { fromNs: 1e9, toNs: 1.05e9, operation: null };
     expect(texts({ ...NONE, unanswered: short })).toEqual([]);
   });
