@@ -48,7 +48,7 @@ questions:
 
 objectives:
   - id: cut
-    text: Cut n1 off, and wait until the others have a new leader.
+    text: Select n1 and press “Isolate”. Wait until the others have a new leader.
     moments:
       - { did: { partition: n1 } }
       - { when: leader elected }
@@ -60,7 +60,7 @@ objectives:
       - { did: old }
       - { when: old gives red }
   - id: current
-    text: Leave n1 cut off, and ask through the log.
+    text: Leave n1 cut off, and ask through the log. The client looks for a node that can commit.
     moments:
       - { did: sure, while: two leaders }
       - { when: sure gives blue }
@@ -89,7 +89,7 @@ hints:
 explain: |
   n1 still took itself for the leader. Nobody had told it otherwise, and it answered with what it had: red. A read through the log has to be
   committed by a majority, and no majority follows n1 any more. So whoever wants to be sure needs proof: an entry in the log, a round of
-  heartbeats (ReadIndex), or a lease that rests on clocks.
+  heartbeats (ReadIndex), or a lease that rests on clocks. No check fails here, because the first read asked for no proof.
 
 solution:
   - partition: { isolate: n1 }

@@ -29,12 +29,12 @@ questions:
 
 objectives:
   - id: too-long
-    text: Cut a follower off, until the leader has removed entries that the follower lacks.
+    text: Select a follower and press “Isolate”. Wait until the leader has removed entries that the follower lacks.
     moments:
       - { did: { partition: follower }, as: $away }
       - { when: $away needs a snapshot }
   - id: brought-back
-    text: Heal the cut, and watch it catch up.
+    text: Look at its log below, and heal the cut. It catches up in one leap.
     moments:
       - { did: heal }
       - { when: snapshot installed on $away }

@@ -26,20 +26,20 @@ offers:
   both:
     label: Write red at n1 and green at n2
     do:
-      - { put: { key: colour, value: red, node: n1, awaited: false } }
-      - { put: { key: colour, value: green, node: n2, awaited: false } }
+      - { put: { key: colour, value: red, node: n1, only: true, awaited: false } }
+      - { put: { key: colour, value: green, node: n2, only: true, awaited: false } }
   wait: { label: Let the one who is outbid wait, during: settled, do: { options: { backOffMs: 400 } } }
 
 questions:
   - id: both
-    ask: n1 and n2 propose a value for the same place in the log at the same time. What happens?
+    ask: This cluster runs Paxos without a leader, over slow links. n1 and n2 propose a value for the same place in the log at the same time. What happens?
     choices:
       - { say: 'One of them wins at once, and the other comes after it', when: both is acknowledged }
       - { say: They outbid each other again and again, when: ballot 1501 reached }
 
 objectives:
   - id: duel
-    text: This cluster runs Paxos without a leader, where every node may propose. Let both write at the same time. Watch the ballots rise.
+    text: Let both write at the same time. Watch the ballots rise; 7.n1 is round 7 of n1.
     moments:
       - { did: both }
       - { when: ballot 3001 reached, while: both is open }
@@ -55,8 +55,8 @@ hints:
   - 'Press “Write red at n1 and green at n2”, wait for some seconds, and press “Let the one who is outbid wait”.'
 
 explain: |
-  A proposer needs two rounds, and the other one's higher ballot spoils the second. Both do that to each other, and nothing is ever chosen, though every node
-  and every link is well. A random pause after a defeat is enough: one of them is alone for long enough. Raft's random timeouts do the same, and a
+  A proposer needs two rounds, and the other one's higher ballot spoils the second. Both do that to each other, and nothing is ever chosen, though no node
+  dies and no message is lost. A random pause after a defeat is enough: one of them is alone for long enough. Raft's random timeouts do the same, and a
   leader makes duels rare. Which value won stands in the row “slots” of the Timeline.
 
 solution:

@@ -61,8 +61,8 @@ hints:
   - Drag n1 onto n2. Wait for the second star, press the button, count to three, press Heal all.
 
 explain: |
-  n1 never learned that it was replaced. It took the write into its log, and two of five disks are no majority, so it could not commit it. After
-  the cut it heard of the newer term, stepped down, and replaced that entry by the new leader's. Two leaders, but only one that could decide.
+  While the cut lasted n1 did not learn that it was replaced. It took the write into its log, and two of five disks are no majority, so it could not commit it. Once
+  the cut was healed it heard of the newer term, stepped down, and replaced that entry by the new leader's. Two leaders, but only one that could decide.
 
 solution:
   - { say: Two nodes on one side and three on the other }

@@ -28,7 +28,7 @@ questions:
     ask: n3 was replaced by a new machine with an empty disk and the old name. What happens when it is started?
     choices:
       - { say: It takes part as before, when: n3 is caught up, while: n3 is up }
-      - { say: It is given the log first, when: snapshot installed on n3 }
+      - { say: It fetches the log and takes part by itself, when: snapshot installed on n3 }
       - { say: It is not let in, when: n3 refuses to start }
 
 objectives:
@@ -38,12 +38,12 @@ objectives:
       - { did: { restart: n3 } }
       - { when: n3 refuses to start }
   - id: back
-    text: Let it come back as somebody new, without a vote.
+    text: Tell the cluster that the disk is another one, so that n3 comes back as a learner.
     moments:
       - { did: { replace: n3 } }
       - { when: n3 is caught up }
   - id: votes
-    text: Give it a vote.
+    text: Make it a voter.
     moments:
       - { did: { promote: n3 } }
       - { when: configuration committed }
@@ -55,7 +55,8 @@ hints:
 
 explain: |
   n3 may have voted, and may have acknowledged writes, and a new disk knows nothing of either. If it took part under the old name, it could vote twice in one
-  term, and a majority could be without a committed write. So it comes back as a learner, gets the log, and then a vote.
+  term, and a majority could be without a committed write. So somebody has to let it in again: as a learner, which gets the log
+  before it is made a voter.
 
 solution:
   - restart: n3

@@ -116,7 +116,7 @@ objectives:
           say: 'n5 has given up its own entry, because another node led first. Begin again.',
         }
   - id: gone
-    text: Write through the new leader, and see all logs become one.
+    text: Write through the new leader, and see the logs of all living nodes become one.
     moments:
       - { did: write }
       - { when: write is acknowledged }

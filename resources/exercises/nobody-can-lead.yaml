@@ -28,11 +28,13 @@ tools: [partition]
 offers:
   heal: { label: Undo a wrong cut, during: unseated, do: { heal: all } }
   loyal:
-    {
-      label: Switch CheckQuorum and PreVote on,
-      during: loyal,
-      do: { options: { checkQuorum: true, preVote: true } },
-    }
+    label: Switch CheckQuorum and PreVote on
+    during: loyal
+    do:
+      - options: { checkQuorum: true, preVote: true }
+      # n3 hears everybody, and would stay without these options, too.
+      - wait: 5 operations acknowledged
+      - { transfer: n1, refused: allowed }
 
 questions:
   - id: link
@@ -44,12 +46,12 @@ questions:
 
 objectives:
   - id: unseated
-    text: Cut the link between n1 and n2, both ways, and nothing else. Wait until n1 loses its office.
+    text: Click the link between n1 and n2, press “Both ways” and “Cut”, and confirm with “Cut”. Wait until n1 loses its office.
     moments:
       - { did: { partition: n1 } }
       - { when: n1 is follower, while: 3 nodes are up, within: 20s }
   - id: loyal
-    text: Switch CheckQuorum and PreVote on. The link is still cut, and the leader stays.
+    text: Switch CheckQuorum and PreVote on; if n3 leads, it hands back to n1. The link is still cut, and now the leader stays.
     moments:
       - { did: loyal }
       - { none: leader elected, for: 10s }
@@ -78,9 +80,7 @@ decoys:
     steps:
       - partition: { isolate: n1 }
         as: cut
-      - after: 25s
-        offer: loyal
-      - { after: 20s, say: n1 hears of no new term }
+      - { after: 25s, say: n1 hears of no new term }
   - name: Switched on before anything was cut
     unmet: [unseated, loyal]
     steps:

@@ -52,7 +52,7 @@ hints:
   - 'Press Add a node. Click n4, then Promote. Kill two nodes, wait ten seconds, and restart one of them.'
 
 explain: |
-  A majority of three is two, and of four it is three. So both stop with the second dead node, and with four there are more nodes that can die. That is
+  A majority of three is two, and of four it is three. So both stop with the second dead node, and among four that is more likely to happen. That is
   why clusters have three, five or seven voters. The new node began without a vote: until it had the log, it could only have held the others up.
 
 solution:

@@ -5,7 +5,7 @@ title: When is a write safe?
 group: Logs
 order: 30
 minutes: 8
-goal: Committed means that a majority has it on disk.
+goal: A leader commits its new entry once a majority has it on disk.
 misconception: The leader has it, so it is written; or every follower must have it.
 source: Raft §5.3, Figure 2
 

@@ -27,7 +27,7 @@ questions:
 
 objectives:
   - id: disrupted
-    text: Cut a follower off until it has stood for election twice, then heal the cut.
+    text: Select a follower and press “Isolate”. When it has stood for election twice, heal the cut, and watch the leader's term.
     moments:
       - { did: { partition: follower }, as: $away }
       - { when: $away campaigns, times: 2 }
@@ -49,7 +49,8 @@ hints:
 
 explain: |
   A node that hears nobody stands for election, in one new term after the other. When it is back, the others see its higher term, and the leader
-  steps down, though nothing was wrong with it. With PreVote a node asks first whether it could win. It could not, so it never raises its term.
+  steps down, though nothing was wrong with it. It may win the new term, but until then nobody is served.
+  With PreVote a node asks first whether it could win. It could not, so it never raises its term.
 
 solution:
   - let: { $first: follower }

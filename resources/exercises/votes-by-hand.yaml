@@ -27,7 +27,7 @@ tools: [campaign, release]
 
 questions:
   - id: answers
-    ask: n1 stands for election among five nodes. How many of the others have to answer before it leads?
+    ask: Here timers are off, and requests and votes wait on the red links until you deliver them. n1 stands for election among five nodes. How many of the others have to answer before it leads?
     choices:
       - { say: Four, when: entry 1 committed everywhere }
       - { say: Two, when: n1 is leader }

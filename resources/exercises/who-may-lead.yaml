@@ -132,7 +132,7 @@ offers:
 
 questions:
   - id: who
-    ask: n1, the leader, is dead. n7 has eleven entries, the last of term 3. n2 has nine, the last of term 6. Which of the two could be elected?
+    ask: Nobody leads, and n1 is dead. n7 has eleven entries, the last of term 3. n2 has nine, the last of term 6. Which of the two could be elected?
     choices:
       - { say: 'n7, whose log is longer', when: n7 is leader, while: n1 is down }
       - { say: 'n2, whose last entry is newer', when: n2 is leader }
@@ -140,7 +140,7 @@ questions:
 
 objectives:
   - id: refused
-    text: Let n7 stand for election. The others refuse it.
+    text: Let n7 stand for election. The others refuse it; select one to read why.
     moments:
       - { did: { campaign: n7 } }
       - { when: n7 is refused for its log }

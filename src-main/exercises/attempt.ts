@@ -144,7 +144,7 @@ export class Attempt {
     const { atNs, value } = offered;
     if (standing === 'open') return { text: 'no answer yet', atNs };
     if (standing === 'failed')
-      return { text: offered.failure === 'fail' ? 'failed' : 'no answer in time', atNs };
+      return { text: offered.failure === 'fail' ? 'failed' : 'outcome unknown', atNs };
     const isRead = stepsOf(this.#offers[offer]).some((step) => Object.hasOwn(step, 'get'));
     return { text: value ?? (isRead ? 'nothing' : 'ok'), atNs };
   }

@@ -5,15 +5,13 @@ import type { ClusterState } from '../trace/model/state.ts';
 import type { Exercise } from './exercise.ts';
 import { IN_PANEL, type Act, type InPanel, type Moment, type OfferStanding, type Wanted } from './moments.ts';
 
-const CUT = 'select the node and press “Isolate”, or the link and press “Cut”, as this step says';
-
 /** With the node that is meant, or without one. */
 const ACTS_IN_WORDS: Readonly<Record<Act, readonly [one: (node: string) => string, any: string]>> = {
   kill: [(node) => `kill ${node}`, 'kill a node'],
   restart: [(node) => `start ${node} again (“Restart”)`, 'start a dead node again (“Restart”)'],
   pause: [(node) => `pause ${node}`, 'pause a node'],
   resume: [(node) => `let ${node} go on`, 'let a paused node go on'],
-  partition: [() => CUT, 'cut the cluster as this step says'],
+  partition: [() => 'make the cut', 'make the cut'],
   heal: [(node) => `heal ${node} (“Heal all”)`, 'heal what is broken (“Heal all”)'],
   release: [(node) => `deliver a message held before ${node}`, 'press “Deliver” at one of the held messages'],
   campaign: [
@@ -56,7 +54,8 @@ export function awaitedWords(
     sentence.replace(/\$[a-z0-9-]+/g, (name) => named.get(name) ?? name);
   if (when !== undefined)
     return `Still to come: ${offerWords(when, offers) ?? `“${said(when.sentence)}”`}${lasting}.`;
-  if (none !== undefined) return `Next: wait${lasting}, without “${said(none.sentence)}”.`;
+  if (none !== undefined)
+    return `Next: wait${lasting}. In that time this must not happen: ${said(none.sentence)}.`;
   if (typeof did === 'string') {
     const offer = offers[did];
     return `Next: ${offer === undefined ? ACTS_IN_WORDS[did as Act][1] : `press “${offer.label}”`}.`;
@@ -81,7 +80,7 @@ function offerWords(when: Wanted, offers: Exercise['offers']): string | undefine
     : `${label} is answered: ${when.value}`;
 }
 
-/** `Now n1 leads term 1, n3 is down and 2 messages are held.` */
+/** `Now n1 leads term 1; n3 is down; 2 messages are held.` */
 export function standingWords({ nodes }: Pick<ClusterState, 'nodes'>): string {
   const leaders = nodes
     .filter(({ role, status }) => role === 'leader' && status === 'running')
@@ -96,7 +95,7 @@ export function standingWords({ nodes }: Pick<ClusterState, 'nodes'>): string {
     ...(down.length === 0 ? [] : [`${enumerated(down)} ${down.length === 1 ? 'is' : 'are'} down`]),
     ...(held === 0 ? [] : [held === 1 ? '1 message is held' : `${held} messages are held`]),
   ];
-  return parts.length === 0 ? '' : `Now ${enumerated(parts)}.`;
+  return parts.length === 0 ? '' : `Now ${parts.join('; ')}.`;
 }
 
 function enumerated(parts: readonly string[]): string {

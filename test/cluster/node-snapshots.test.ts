@@ -223,7 +223,7 @@ describe('A node whose folder was deleted', () => {
     await nodes.kill(id);
     rmSync(nodes.folderOf(id), { recursive: true });
     expect(await nodes.launch(id).failure).toMatch(
-      /log\.db is missing or empty, though n\d has run before on the disk .* new storage id, then remove n\d .* learner/,
+      /new storage id n\d comes back as a learner.*log\.db is missing or empty, though n\d has run before on the disk/,
     );
     const replaced = nodes.launch(id, { storageId: 'another-disk', emptyDisk: true });
     expect(await Promise.race([replaced.ready, replaced.failure])).toBeUndefined();

@@ -9,7 +9,7 @@ export function isEmptyDisk(databaseFile: string): boolean {
 /** A node that ran on a disk of this id comes back without it: it has forgotten its votes and entries (rethinkdb #5289). */
 export function lostDisk(databaseFile: string, node: string, storageId: string): ForeignDiskError {
   return new ForeignDiskError(
-    `${databaseFile} is missing or empty, though ${node} has run before on the disk that the others know as ${storageId}: it was deleted or replaced, and with it went votes and entries that others rely on. The node was not started. Start it with a new storage id, then remove ${node} from the cluster and add it again as a learner`,
+    `${node} was not started: it has forgotten votes and entries that others rely on. Replace the disk: with a new storage id ${node} comes back as a learner. ${databaseFile} is missing or empty, though ${node} has run before on the disk ${storageId}`,
   );
 }
 

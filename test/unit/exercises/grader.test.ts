@@ -19,7 +19,7 @@ describe('an objective', () => {
   it('is not met by another act, and says what comes next', async () => {
     const graded = await played(killed, { kill: 'follower' }, { after: '2s', say: 'Nothing' });
     expect(verdictsOf(graded)).toEqual(['not-yet']);
-    expect(reasonOf(graded)).toMatch(/^Next: kill the leader\. Now n\d leads term 1 and n\d is down\.$/);
+    expect(reasonOf(graded)).toMatch(/^Next: kill the leader\. Now n\d leads term 1; n\d is down\.$/);
   });
 
   it('begins again when what has to last does not, and tells that', async () => {

@@ -298,7 +298,7 @@ describe('The log on disk', () => {
     const lost = (): LogStore => new LogStore({ folder, ...storage, mayBeEmpty: false });
     expect(lost).toThrow(ForeignDiskError);
     expect(lost).toThrow(
-      /log\.db is missing or empty, though n1 has run before on the disk .* disk-1.* Start it with a new storage id, then remove n1 from the cluster and add it again as a learner/,
+      /^n1 was not started: .* new storage id n1 comes back as a learner.*log\.db is missing or empty, though n1 has run before on the disk disk-1/,
     );
     expect(readdirSync(folder)).toEqual([]);
     open(folder).close();
