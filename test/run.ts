@@ -14,6 +14,8 @@ import type { Tally } from './tally.ts';
 const root = path.resolve(import.meta.dirname, '..');
 const results = path.join(root, 'test/.results');
 const bin = (name: string) => path.join(root, 'node_modules/.bin', name);
+/** The native compiler checks in a tenth of the time; lint and vue-tsc need the other one, and both call their command `tsc`. */
+const tsc = [process.execPath, path.join(root, 'node_modules/typescript-native/bin/tsc')] as const;
 const inCi = process.env['CI'] === 'true';
 
 interface Stage {
@@ -66,9 +68,9 @@ const stages: readonly Stage[] = [
   {
     name: 'types',
     commands: [
-      [bin('tsc'), '--noEmit'],
-      [bin('tsc'), '--noEmit', '-p', 'src-main/desktop/preload'],
-      [bin('tsc'), '--noEmit', '-p', 'test/e2e'],
+      [...tsc, '--noEmit'],
+      [...tsc, '--noEmit', '-p', 'src-main/desktop/preload'],
+      [...tsc, '--noEmit', '-p', 'test/e2e'],
       [bin('vue-tsc'), '--noEmit', '-p', 'src-renderer'],
     ],
     beside: true,

@@ -123,7 +123,7 @@ const MORE = [
     <button
       type="button"
       class="key shrink-0 cursor-pointer !py-0.5 hover:text-t1 group-data-compact/bar:hidden"
-      aria-label="Find anything"
+      aria-label="Find anything: Ctrl K"
       aria-keyshortcuts="Control+K"
       @click="runCommand('window.palette')"
     >

@@ -29,6 +29,14 @@ watch(
     if (announcer.text) forget.start();
   },
 );
+// The news of one run is none of the next.
+watch(
+  () => run.runId,
+  (_, before) => {
+    if (before !== null) announcer.announce('');
+  },
+  { flush: 'sync' },
+);
 
 const nodes = computed(() => run.summary?.nodes ?? run.nodes.length);
 const what = computed(() => {
@@ -98,7 +106,7 @@ const shortId = computed(() => (run.runId ? `${run.runId.slice(0, 4)}…${run.ru
         type="button"
         class="mono shrink-0 cursor-pointer text-t2 hover:text-t1"
         title="Copy the run's id"
-        :aria-label="`Copy the run's id ${run.runId}`"
+        :aria-label="copied ? 'copied' : `Copy the id of run ${shortId}`"
         @click="copy(run.runId)"
       >
         {{ copied ? 'copied' : `run ${shortId}` }}

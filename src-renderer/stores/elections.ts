@@ -53,7 +53,7 @@ export function announceElections(): () => void {
       if (saidFor === snapshot.runId && newest && number > saidTo) {
         // The time without a leader ends with the first commit, which may be still to come.
         const said = newest.firstCommitNs === null ? `${newest.leader} elected` : electionSentence(newest);
-        announcer.announce(`${said}, ${run.words.roleIn('leader', newest.term)}.`);
+        announcer.announce(`${said}; it is ${run.words.roleIn('leader', newest.term)}.`);
       }
       saidFor = snapshot.runId;
       saidTo = number;

@@ -71,7 +71,7 @@ const PAGES = [
             v-if="run.live && exercises.attempt?.name === exercise.name"
             type="button"
             class="button shrink-0"
-            :aria-label="`${exercise.solved ? 'Back to' : 'Go on with'} ${exercise.title}`"
+            :aria-label="`${exercise.solved ? 'Back to it:' : 'Go on with'} ${exercise.title}`"
             @click="view.show('cluster')"
           >
             {{ exercise.solved ? 'Back to it' : 'Go on' }}
@@ -81,7 +81,7 @@ const PAGES = [
             type="button"
             class="button shrink-0"
             :disabled="exercises.starting"
-            :aria-label="`Begin ${exercise.title}`"
+            :aria-label="exercises.preparing === exercise.name ? undefined : `Begin ${exercise.title}`"
             @click="exercises.begin(exercise.name)"
           >
             {{ exercises.preparing === exercise.name ? 'Preparing the cluster…' : 'Begin' }}

@@ -47,3 +47,10 @@ export function wallClock(iso: string): string {
 export function sentenceOf(cause: unknown): string {
   return cause instanceof Error ? cause.message : String(cause);
 }
+
+const AND = new Intl.ListFormat('en-GB');
+
+/** `n1, n3 and n4`. */
+export function listed(names: readonly string[]): string {
+  return AND.format(names);
+}

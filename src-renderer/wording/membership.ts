@@ -49,7 +49,7 @@ export function originWords(
   { index, committed }: ConfigurationInForce,
   words: ProtocolWords = RAFT_WORDS,
 ): string {
-  if (index === null) return 'found on its disk';
+  if (index === null) return 'before the last start';
   const entry = index === 0 ? 'as the cluster began' : `${words.entry} ${count(index)}`;
   if (index === 0 || committed === null) return entry;
   return committed ? `${entry}, ${words.committed}` : `${entry}, not ${words.committed} yet`;

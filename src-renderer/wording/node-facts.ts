@@ -40,7 +40,7 @@ export function nodeFacts(
   const leftNs = (node.electionDeadlineNs ?? 0) - atNs;
   if (node.status === 'running' && node.role !== 'leader' && leftNs > 0)
     facts.push(['times out', `in ${span(leftNs)}${node.role === 'follower' ? ' at the earliest' : ''}`]);
-  if (node.error && !failed) facts.push(['last refusal', words.reason(node.error)]);
+  if (node.error && !failed) facts.push(['it last refused', `because ${words.reason(node.error)}`]);
   return facts;
 }
 

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { findDivergence, type ComparedRun } from '../../src-main/trace/model/divergence.ts';
 import type { FaultRow } from '../../src-main/trace/model/rows.ts';
 import { openTrace, type OpenTrace } from '../../src-main/trace/reader/open.ts';
-import { expectAccessible } from './harness/every-window.ts';
+import { expectAccessible } from './harness/accessible.ts';
 import type { LabWindow } from './harness/launch.ts';
 import { recordedCrash } from './harness/recorded-crash.ts';
 import { inOneWindow, type Look } from './harness/shared-window.ts';

@@ -2,7 +2,8 @@
 import { rmSync } from 'node:fs';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { duelTrace, type DuelTrace } from '../unit/trace/duel-trace.ts';
-import { expectAccessible, inEveryWindow, inWindow } from './harness/every-window.ts';
+import { expectAccessible } from './harness/accessible.ts';
+import { inEveryWindow, inWindow } from './harness/every-window.ts';
 import { shootThemes } from './harness/pictures.ts';
 
 const WAIT_MS = 30_000;

@@ -4,7 +4,8 @@ import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { openTrace } from '../../src-main/trace/reader/open.ts';
 import type { KeyMoments } from '../../src-main/trace/model/queries.ts';
-import { expectAccessible, inEveryWindow } from './harness/every-window.ts';
+import { expectAccessible } from './harness/accessible.ts';
+import { inEveryWindow } from './harness/every-window.ts';
 import { shoot, shootThemes } from './harness/pictures.ts';
 import { simulatedTrace } from './harness/simulated-trace.ts';
 

@@ -5,7 +5,8 @@ import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
 import type { GradedRun } from '../../src-main/exercises/model/graded.ts';
 import { readResults, resultsText } from '../../src-main/exercises/results-file.ts';
-import { expectAccessible, inEveryWindow } from './harness/every-window.ts';
+import { expectAccessible } from './harness/accessible.ts';
+import { inEveryWindow } from './harness/every-window.ts';
 import { keepHandedOut } from './harness/handed-out.ts';
 import { shootThemes } from './harness/pictures.ts';
 
@@ -33,7 +34,7 @@ inEveryWindow('an exercise', (open) => {
 
     // Nothing can be done before the guess, and the reason says so.
     await panel(page).getByText('A wrong guess costs nothing').waitFor({ timeout: WAIT_MS });
-    await press(page, /^n\d, leader/);
+    await press(page, /^n\d .*leader/);
     await press(page, /^Kill/);
     await page.getByRole('alert').getByText('Answer the question first').waitFor({ timeout: WAIT_MS });
     await expectAccessible(page);
@@ -67,7 +68,7 @@ inEveryWindow('an exercise', (open) => {
     await panel(page).getByRole('button', { name: 'See it slowly' }).focus();
     await page.keyboard.press('Enter');
     await expect.poll(() => new URL(page.url()).searchParams.get('view')).toBe('timeline');
-    await page.getByRole('button', { name: /^Lens: shown \d+× slower/ }).waitFor();
+    await page.getByRole('button', { name: /^Lens \S+: shown \d+× slower/ }).waitFor();
     await page.getByRole('button', { name: 'Pause the view' }).waitFor();
     await shootThemes(window, 'exercise-slowly');
 

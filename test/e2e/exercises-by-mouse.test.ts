@@ -1,7 +1,8 @@
 /** Exercises on real clusters, solved as a person does who has read the hints. `exercise.test.ts` looks closer at one. */
 import type { Page } from 'playwright';
 import { it } from 'vitest';
-import { expectAccessible, inWindow } from './harness/every-window.ts';
+import { expectAccessible } from './harness/accessible.ts';
+import { inWindow } from './harness/every-window.ts';
 import { shootThemes } from './harness/pictures.ts';
 
 const WAIT_MS = 40_000;
@@ -123,7 +124,7 @@ inWindow('browser', 'an exercise is solved by mouse:', (open) => {
     await pressAll(presses);
     await page.getByTestId('exercise-solved').waitFor({ timeout: WAIT_MS });
     if (bonus.length === 0) return;
-    await press(page, 'If you are early');
+    await press(page, 'Bonus task');
     await pressAll(bonus);
     await expectAccessible(page);
     await shootThemes(window, 'exercise-bonus');

@@ -4,7 +4,8 @@ import os from 'node:os';
 import path from 'node:path';
 import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
-import { expectAccessible, inEveryWindow, inWindow } from './harness/every-window.ts';
+import { expectAccessible } from './harness/accessible.ts';
+import { inEveryWindow, inWindow } from './harness/every-window.ts';
 import { keepHandedOut } from './harness/handed-out.ts';
 import { shootAll } from './harness/pictures.ts';
 

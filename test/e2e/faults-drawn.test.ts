@@ -1,6 +1,7 @@
 /** How faults look: on the topology, in the inspector, in dialogs, while a node is dragged, and on the Timeline. */
 import { expect, it } from 'vitest';
-import { expectAccessible, inWindow } from './harness/every-window.ts';
+import { expectAccessible } from './harness/accessible.ts';
+import { inWindow } from './harness/every-window.ts';
 import { FaultWindow } from './harness/fault-window.ts';
 import { shootThemes } from './harness/pictures.ts';
 

@@ -1,7 +1,8 @@
 /** What somebody meets who has never recorded anything. */
 import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
-import { expectAccessible, inEveryWindow } from './harness/every-window.ts';
+import { expectAccessible } from './harness/accessible.ts';
+import { inEveryWindow } from './harness/every-window.ts';
 import { shoot, shootAll } from './harness/pictures.ts';
 
 const WAIT_MS = 20_000;

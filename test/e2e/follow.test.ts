@@ -2,7 +2,8 @@ import { rm } from 'node:fs/promises';
 import path from 'node:path';
 import type { Page } from 'playwright';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { expectAccessible, inWindow } from './harness/every-window.ts';
+import { expectAccessible } from './harness/accessible.ts';
+import { inWindow } from './harness/every-window.ts';
 import type { LabWindow } from './harness/launch.ts';
 import { simulatedTrace } from './harness/simulated-trace.ts';
 import { shoot } from './harness/pictures.ts';
@@ -170,7 +171,7 @@ inOneWindow('desktop', 'finding the cause of what one did not witness', (look) =
     await page.locator('td[title*="of term 1"][title*="not committed"]').last().click();
     await page
       .getByRole('list', { name: 'What never happened' })
-      .getByText(/never committed: durable on 1 of 3/)
+      .getByText(/never committed: it had been durable on 1 of 3/)
       .waitFor();
     await page
       .getByText(/never replicated to n\d and n\d: .* never came in \(partition \(f1\)\)/)

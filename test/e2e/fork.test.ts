@@ -7,7 +7,8 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { runHeader } from '../../src-main/scenarios/header.ts';
 import { writeSimulatedTrace } from '../../src-main/simulation/write-trace.ts';
 import { faultAt, MS, plainSchedule } from '../unit/simulation/plain-schedule.ts';
-import { expectAccessible, inWindow } from './harness/every-window.ts';
+import { expectAccessible } from './harness/accessible.ts';
+import { inWindow } from './harness/every-window.ts';
 import { shoot } from './harness/pictures.ts';
 
 const WAIT_MS = 30_000;
@@ -36,11 +37,11 @@ inWindow('desktop', 'forking a run', (open) => {
     const { page } = window;
     await page.getByRole('button', { name: 'Start a cluster' }).click();
     await expect.poll(() => leader(page).count(), { timeout: WAIT_MS }).toBe(1);
-    const label = (await leader(page).getAttribute('aria-label')) ?? '';
+    const label = (await leader(page).getAttribute('aria-description')) ?? '';
     const dead = label.startsWith('n1') ? '2' : '1';
     await page.keyboard.press(dead);
     await page.keyboard.press('K');
-    const killed = page.getByRole('button', { name: new RegExp(`^n${dead}, killed`) });
+    const killed = page.getByRole('button', { name: new RegExp(`^n${dead} .*killed`) });
     await killed.waitFor({ timeout: WAIT_MS });
     const first = new URL(page.url()).searchParams.get('run');
     await page.keyboard.press('Shift+B');

@@ -1,6 +1,7 @@
 /** A live run that breaks a rule, and is frozen there for somebody to look at. */
 import { expect, it } from 'vitest';
-import { expectAccessible, inWindow } from './harness/every-window.ts';
+import { expectAccessible } from './harness/accessible.ts';
+import { inWindow } from './harness/every-window.ts';
 import { shoot, shootThemes } from './harness/pictures.ts';
 
 const WAIT_MS = 30_000;

@@ -1,6 +1,7 @@
 /** Pictures of the largest cluster while it runs. */
 import { expect, it } from 'vitest';
-import { expectAccessible, inWindow } from './harness/every-window.ts';
+import { expectAccessible } from './harness/accessible.ts';
+import { inWindow } from './harness/every-window.ts';
 import { LIVE_LOOKS_MAX, shoot, shootAll } from './harness/pictures.ts';
 
 const LONG_NAME =

@@ -2,7 +2,8 @@ import path from 'node:path';
 import type { Locator, Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { lab } from '../cluster/the-lab.ts';
-import { expectAccessible, inEveryWindow } from './harness/every-window.ts';
+import { expectAccessible } from './harness/accessible.ts';
+import { inEveryWindow } from './harness/every-window.ts';
 import { keepHandedOut } from './harness/handed-out.ts';
 import { shoot } from './harness/pictures.ts';
 
@@ -58,7 +59,7 @@ async function leaderAfter(page: Page, term: number): Promise<{ number: number; 
       async () => {
         found.length = 0;
         for (const label of await nodeBoxes(page).evaluateAll((boxes) =>
-          boxes.map((box) => box.getAttribute('aria-label') ?? ''),
+          boxes.map((box) => box.getAttribute('aria-description') ?? ''),
         )) {
           const match = /^n(\d).*\bleader\b.*?term (\d+)/.exec(label);
           if (match && Number(match[2]) > term)

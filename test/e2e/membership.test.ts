@@ -7,7 +7,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { TraceRecording } from '../../src-main/trace/recorder/recording.ts';
 import { writeMembershipRun } from '../unit/trace/membership-run.ts';
 import { sampleHeader } from '../unit/trace/sample-run.ts';
-import { expectAccessible } from './harness/every-window.ts';
+import { expectAccessible } from './harness/accessible.ts';
 import { shoot, shootThemes } from './harness/pictures.ts';
 import { inOneWindow } from './harness/shared-window.ts';
 

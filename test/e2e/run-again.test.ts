@@ -7,7 +7,7 @@ import { beginningOf } from '../../src-main/scenarios/beginning.ts';
 import { runHeader } from '../../src-main/scenarios/header.ts';
 import { runSimulated } from '../../src-main/scenarios/run-simulated.ts';
 import { readScenarioText } from '../../src-main/scenarios/scenario.ts';
-import { expectAccessible } from './harness/every-window.ts';
+import { expectAccessible } from './harness/accessible.ts';
 import { shoot, shootAll, shootThemes } from './harness/pictures.ts';
 import { inSharedWindow } from './harness/shared-window.ts';
 

@@ -47,6 +47,8 @@ inWindow('browser', 'a question', (open) => {
       .getByTestId('outcome')
       .getByText(/^It took effect, and its client was told after [\d.]+ ms\.$/)
       .waitFor({ timeout: WAIT_MS });
+    // The Timeline has left the live edge for the write.
+    await page.getByRole('button', { name: /^Follow\s*(End)?$/ }).waitFor();
     const fates = page.getByTestId('fates');
     await fates.getByText(/Committed at [\d.]+ s, [\d.]+ .?s after n\d wrote it\./).waitFor();
     for (const node of ['n1', 'n2', 'n3', 'n4', 'n5'])
@@ -74,11 +76,11 @@ inWindow('browser', 'a question', (open) => {
     await page
       .getByTestId('conclusion')
       .getByText(
-        /^A trial takes longer with 150–155 ms than with 150–300 ms in \d+ of 100 cases; that is hardly chance/,
+        /^It is quicker with 150–300 ms\. A trial takes longer with 150–155 ms than with 150–300 ms in \d+ of 100 cases; that is hardly chance/,
       )
       .waitFor({ timeout: WAIT_MS });
     await page
-      .getByText(/Votes were split in \d+ % of the trials with 150–155 ms, in \d+ % with 150–300 ms\./)
+      .getByText(/Votes were split in [\d.]+ % of the trials with 150–155 ms, in [\d.]+ % with 150–300 ms\./)
       .waitFor();
   });
 });

@@ -2,7 +2,7 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { expectAccessible } from './harness/every-window.ts';
+import { expectAccessible } from './harness/accessible.ts';
 import { launchDesktop, obstacleTo } from './harness/launch.ts';
 import { shoot } from './harness/pictures.ts';
 import { inOneWindow } from './harness/shared-window.ts';

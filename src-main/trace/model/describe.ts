@@ -270,9 +270,14 @@ function describeCommand(command: object, protocol: ProtocolWords): string {
   const kind = (command as { kind?: unknown }).kind;
   const aside = asideWords(command);
   if (aside !== undefined) return aside;
+  const told = toldCommand(command);
+  if (told?.kind === 'workload' && told.perSecond !== undefined)
+    return `workload of ${told.clients} clients, ${told.perSecond} operations a second`;
   const words = fields.map(([name, value]) => {
     const text = typeof value === 'string' ? value : (changesWords(value) ?? valueInWords(value));
     if (name === 'changes' || (kind === 'set-options' && name === 'options')) return text;
+    if (name === 'only' && value === true) return 'and no other';
+    if (name === 'node' && 'key' in command) return `at ${text}`;
     if (name === 'transition') return `(${text})`;
     return ['node', 'key', 'value', 'step'].includes(name) ? text : `${name} ${text}`;
   });
@@ -284,6 +289,7 @@ function asideWords(given: object): string | undefined {
   const { kind, ...note } = given as Readonly<Record<string, unknown>>;
   if (kind === 'hand-over') return 'whoever does the exercise may begin';
   if (kind === 'point') return `this should not have been: ${String(note['event'] ?? 'as the lab knows')}`;
+  if (kind === 'answer' && 'question' in note) return 'a question is answered';
   if (kind === 'hint') return `hint ${String(note['hint'])} is read`;
   if (kind === 'stuck')
     return note['on'] === true ? 'somebody is stuck, and waits for help' : 'nobody is stuck any more';

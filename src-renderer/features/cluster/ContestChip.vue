@@ -4,6 +4,7 @@ import { useDisplayedStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { contendersIn } from '../../wording/ballots.ts';
+import { listed } from '../../wording/figures.ts';
 
 /** Where nobody leads: who contends for which slot at the cursor, and whose ballot is the highest there. */
 const run = useRunStore();
@@ -18,7 +19,7 @@ const contest = computed(() => contendersIn(displayed.nodes));
     class="flex min-h-7 items-center gap-1.5 rounded border border-line bg-s1 px-2.5"
     data-testid="contest-chip"
   >
-    <span>{{ contest.nodes.join(' and ') }} contend for slot {{ contest.slot }}; highest is</span>
+    <span>{{ listed(contest.nodes) }} contend for slot {{ contest.slot }}; the highest ballot is</span>
     <button
       type="button"
       class="mono cursor-pointer text-accent hover:underline"

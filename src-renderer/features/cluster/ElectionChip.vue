@@ -36,6 +36,14 @@ const sentence = computed(() => {
     : electionSentence(it, run.isFromLogs);
 });
 
+/** A leader whose messages are held commits once somebody delivers them. */
+const whileHeld = computed(() =>
+  (history.interruption?.toNs ?? Infinity) > displayed.atNs &&
+  displayed.state?.faults.some(({ type }) => type === 'hold')
+    ? ' without help: messages are held'
+    : '',
+);
+
 function replay(): void {
   const chosen = election.value;
   if (!chosen) return;
@@ -50,7 +58,7 @@ function replay(): void {
     class="flex min-h-7 items-center rounded border border-line bg-s1 px-2.5"
     data-testid="election-chip"
   >
-    <span>{{ stretchSentence(history.interruption, displayed.atNs, run.words) }}</span>
+    <span>{{ stretchSentence(history.interruption, displayed.atNs, run.words) }}{{ whileHeld }}</span>
   </div>
   <div
     v-else-if="election"

@@ -18,7 +18,7 @@ const at = ref<number | null>(null);
 const log = useTemplateRef('log');
 const reason = computed(() => (control.ready === true ? null : control.ready));
 
-const HINT = 'put lamp on · get lamp --to n2 · help · Esc leaves';
+const HINT = 'put lamp on · put lamp off --to n2 · get lamp · help · Esc leaves';
 
 /** How reads are made, and what each way promises. */
 const READS: { value: ReadHow | 'default'; word: string; promise: string }[] = [
@@ -97,7 +97,7 @@ function recall(by: -1 | 1): void {
       aria-label="Answers"
       tabindex="0"
     >
-      <p v-if="store.lines.length === 0" class="text-t3">{{ HINT }}</p>
+      <p class="text-t3">{{ HINT }}</p>
       <p v-for="line in store.lines" :key="line.number">
         <span v-if="line.tone === 'input'" class="text-t3">› </span
         ><span :class="TONES[line.tone]">{{ line.lead }}</span
@@ -106,7 +106,7 @@ function recall(by: -1 | 1): void {
           v-if="line.operation"
           type="button"
           class="ml-1.5 cursor-pointer whitespace-normal text-accent underline hover:text-t1"
-          :aria-label="`Follow operation ${line.operation} from call to reply`"
+          :aria-label="`Follow operation ${line.operation}: what became of it`"
           @click="follow(line.operation)"
         >
           what became of it

@@ -131,7 +131,7 @@ const wordTone = computed(() => {
       SIZES[form],
     ]"
     :aria-pressed="selected"
-    :aria-label="[nodeLabel(node, highestIndex, atNs, standing, run.words), ...troubles].join(', ')"
+    :aria-description="[nodeLabel(node, highestIndex, atNs, standing, run.words), ...troubles].join(', ')"
     :data-node="node.id"
     :data-role="node.role"
     :data-status="node.status"
@@ -147,10 +147,11 @@ const wordTone = computed(() => {
       v-if="suffers"
       class="absolute top-full left-1/2 mt-1 max-w-48 -translate-x-1/2 truncate rounded-full border border-fault bg-s0 px-2 text-small text-fault"
       :title="suffers"
+      aria-hidden="true"
       data-testid="node-fault"
       >{{ suffers }}</span
     >
-    <span class="absolute -top-1 left-full ml-1 text-small text-t3">{{ number }}</span>
+    <span class="absolute -top-1 left-full ml-1 text-small text-t3" aria-hidden="true">{{ number }}</span>
     <span class="flex items-center gap-1.5 pr-2.5 pl-3.5" :class="form === 'full' ? 'pt-2' : 'pt-1'">
       <RoleGlyph :node="node" :cut-off="cutOff" />
       <span

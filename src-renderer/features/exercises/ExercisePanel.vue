@@ -146,7 +146,7 @@ watch([isWhole, () => run.runId], () => (highestPx.value = 0));
           title="One thing more to try on this cluster"
           @click="isEarly = !isEarly"
         >
-          If you are early
+          Bonus task
         </button>
         <button type="button" class="button" @click="view.show('exercises')">All exercises</button>
         <button

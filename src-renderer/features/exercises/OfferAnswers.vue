@@ -6,7 +6,11 @@ import { useExercisesStore } from './exercises-store.ts';
 /** The answers to the buttons of an exercise, below all of them. Room for a line is there from the start, so that nothing moves when the first one comes. */
 const exercises = useExercisesStore();
 const offers = computed(() => exercises.attempt?.offers ?? []);
-const answered = computed(() => offers.value.filter(({ answer }) => answer !== null));
+const answered = computed(() =>
+  offers.value
+    .filter(({ answer }) => answer !== null)
+    .sort((a, b) => (a.answer?.atNs ?? 0) - (b.answer?.atNs ?? 0)),
+);
 </script>
 
 <template>

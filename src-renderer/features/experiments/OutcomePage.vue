@@ -52,7 +52,10 @@ const figures = computed(() => {
   const loose = isFirst.value ? point.medianNotWithin : null;
   return [
     {
-      ...figure('median', found?.quantiles['p50']),
+      ...figure(
+        store.points.length === 2 ? `median, ${pointTitle(point)}` : 'median',
+        found?.quantiles['p50'],
+      ),
       ...(loose === null
         ? {}
         : {
@@ -68,7 +71,7 @@ const figures = computed(() => {
     ...Object.values(rates).map((share) => ({
       name: 'split votes',
       value: (share * 100).toFixed(1),
-      unit: expected === undefined ? '%' : `%, in theory ${(expected * 100).toFixed(1)}`,
+      unit: expected === undefined ? '%' : `%; ${(expected * 100).toFixed(1)} in an ideal election`,
       about: expected === undefined ? undefined : `So many are ${SPLITS_EXPECTED.assumes}.`,
     })),
     ...(point.censored > 0

@@ -84,7 +84,7 @@ function sumOf(parts: Readonly<Record<string, number | null>>): string {
           type="button"
           class="chip"
           :disabled="store.opening !== null"
-          :aria-label="`Open the trace of trial ${row.trial}`"
+          :aria-label="`${store.opening === row.trial ? 'Opening' : 'Open'} the trace of trial ${row.trial}`"
           @click="store.openTrial(store.focus.point, row.trial)"
         >
           {{ store.opening === row.trial ? 'Opening…' : 'Open' }}

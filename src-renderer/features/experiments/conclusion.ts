@@ -17,9 +17,10 @@ export function conclusionOf(points: readonly PointOutcome[], measure: string, u
   const chance = readChance(largerP);
   const p = chance.startsWith('<') ? `p ${chance}` : `p = ${chance}`;
   const longer = unit === '' ? 'A trial has more' : 'A trial takes longer';
+  const verdict = unit === 'ms' ? `It is quicker with ${pointTitle(quick)}. ` : '';
   const said =
     largerP < CHANCE_MAX
-      ? `${longer} with ${pointTitle(slow)} than with ${pointTitle(quick)} in ${(share * 100).toFixed(0)} of 100 cases; that is hardly chance (${p}).`
+      ? `${verdict}${longer} with ${pointTitle(slow)} than with ${pointTitle(quick)} in ${(share * 100).toFixed(0)} of 100 cases; that is hardly chance (${p}).`
       : `These trials do not show a difference between ${pointTitle(one)} and ${pointTitle(other)} (${p}).`;
   const named = [slow, quick];
   return [said, mediansOf(named, measure, unit), splitsOf(named)].filter(Boolean).join(' ');
@@ -43,9 +44,12 @@ function splitsOf(points: readonly PointOutcome[]): string {
   const [slow, quick] = shares;
   if (slow === undefined || quick === undefined) return '';
   const [first, ...others] = points.map(
-    (point, at) => `${((shares[at] ?? 0) * 100).toFixed(0)} % of the trials with ${pointTitle(point)}`,
+    (point, at) =>
+      `${Number(((shares[at] ?? 0) * 100).toFixed(1))} % of the trials with ${pointTitle(point)}`,
   );
   const why =
-    slow > quick + SPLITS_MORE ? ' Nodes that time out together share the votes, and must try again.' : '';
+    slow > quick + SPLITS_MORE
+      ? ' Nodes that time out together share the votes, and it takes another term.'
+      : '';
   return `Votes were split in ${[first, ...others.map((one) => one.replace(' of the trials', ''))].join(', in ')}.${why}`;
 }

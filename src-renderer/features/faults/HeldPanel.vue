@@ -56,14 +56,16 @@ function release({ messages }: HeldRow, how: ReleaseHow): void {
   held.release(messages, how).catch(() => undefined);
 }
 /** How long the oldest of a link has waited; empty while the clocks stand still. */
-function waited([row]: readonly HeldRow[]): string {
+function waited(rows: readonly HeldRow[]): string {
+  const row = rows.find(({ goneMs }) => goneMs === undefined);
   const ns = displayed.atNs - (row?.messages[0]?.sinceNs ?? Infinity);
   return ns < 1e8 ? '' : `for ${span(ns)}`;
 }
 /** What it would do to the node as it is now; its type alone until the trace has told what it says. */
 function effectOf({ messages: [message], detail, goneMs }: HeldRow): string {
   const to = displayed.nodes.find(({ id }) => id === message?.to);
-  if (goneMs !== undefined || detail === undefined || to === undefined) return message?.type ?? '';
+  if (goneMs !== undefined) return 'held no more';
+  if (detail === undefined || to === undefined) return message?.type ?? '';
   return wouldDo(detail, to, run.protocol);
 }
 function kindOf({ messages, isFolded }: HeldRow): string {
@@ -117,7 +119,7 @@ function toggle(link: string): void {
             v-for="row in rows"
             :key="row.messages[0]?.id"
             class="py-1"
-            :class="row.goneMs !== undefined && 'line-through opacity-40'"
+            :class="row.goneMs !== undefined && 'opacity-40'"
             :inert="row.goneMs !== undefined"
             :aria-hidden="row.goneMs !== undefined"
             :data-held="row.goneMs === undefined ? row.messages[0]?.id : undefined"
@@ -130,7 +132,9 @@ function toggle(link: string): void {
               @click="selection.select('message', row.messages[0]?.id ?? '')"
             >
               {{ effectOf(row) }}
-              <span v-if="row.messages[0]?.id === next" class="badge ml-1">next</span>
+              <span v-if="row.messages[0]?.id === next" class="badge ml-1" title="Step delivers this one"
+                >oldest</span
+              >
             </button>
             <span class="flex flex-wrap items-center gap-x-2 gap-y-1 text-t2">
               <span class="min-w-0">{{ kindOf(row) }}</span>

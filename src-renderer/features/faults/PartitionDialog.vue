@@ -95,7 +95,10 @@ async function divide(): Promise<void> {
           role="radiogroup"
           :aria-label="`Group of ${node}`"
         >
-          <span class="mono w-8">{{ node }}</span>
+          <span class="mono w-10"
+            >{{ node
+            }}<span v-if="cluster.leader?.id === node" class="text-leader" title="The leader"> ★</span></span
+          >
           <label
             v-for="letter in groupNames"
             :key="letter"

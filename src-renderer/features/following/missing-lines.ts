@@ -1,7 +1,6 @@
 /** Steps that were never taken, a line a reason. Pure. */
 import type { MissingStep, NodeId } from '../../../src-main/api/index.ts';
-
-const and = new Intl.ListFormat('en-GB');
+import { listed } from '../../wording/figures.ts';
 
 /** What is said of several nodes in the same words is said once: `never replicated to n1, n3 and n4: …`. */
 export function missingLines(steps: readonly MissingStep[]): string[] {
@@ -13,5 +12,5 @@ export function missingLines(steps: readonly MissingStep[]): string[] {
     if (nodes === undefined) lines.set(form, node === null ? [] : [node]);
     else if (node !== null) nodes.push(node);
   }
-  return [...lines].map(([form, nodes]) => form.replace('\0', and.format(nodes)));
+  return [...lines].map(([form, nodes]) => form.replace('\0', listed(nodes)));
 }

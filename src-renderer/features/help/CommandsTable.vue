@@ -88,7 +88,7 @@ useEventListener(
                 v-if="isChanged(command)"
                 type="button"
                 class="button button-bare !min-h-6 text-t2"
-                :aria-label="`Own key of ${command.title}`"
+                :aria-label="`Reset the key of ${command.title}`"
                 @click="reset(command)"
               >
                 Reset

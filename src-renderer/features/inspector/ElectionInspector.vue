@@ -170,7 +170,7 @@ function lossOf(row: ElectionRow): string {
   if (!previousLeader) return 'There was no leader yet.';
   if (run.isFromLogs) return lossInLogs(row);
   if (lostNs !== null && firstCandidacyNs >= lostNs)
-    return `${previousLeader} ${deedTo(previousLeader) ?? `could no longer ${toCommit}`} at ${formatMoment(lostNs, 4)}; the first node ${stood} ${formatMs(detectionMs)} ms later.`;
+    return `${previousLeader} ${deedTo(previousLeader) ?? `could no longer ${toCommit}`} at ${formatMoment(lostNs, 4)}; the first node ${stood} ${formatMs(detectionMs)} ms later. Nobody tells the others of a loss: they notice it when their election timeout runs out.`;
   return `${previousLeader} could still ${toCommit} until ${row.candidates.join(' and ')} ${stood} and took its quorum away.`;
 }
 

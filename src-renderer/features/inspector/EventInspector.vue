@@ -16,6 +16,7 @@ import CauseAndEffects from './CauseAndEffects.vue';
 const props = defineProps<{ id: string }>();
 
 const CHAIN_ROWS = 40;
+const PUT_OFF_NS_MIN = 5e6;
 const run = useRunStore();
 const selection = useSelectionStore();
 const { answer: detail, error } = useAsked('event', () => ({ id: props.id }));
@@ -24,6 +25,13 @@ const message = computed(() => (detail.value ? messageOf(detail.value) : null));
 const ballot = computed(() =>
   detail.value && hasBallots(run.protocol) ? ballotOfEvent(detail.value.event) : null,
 );
+/** The timer was due at another moment than it had been armed for. */
+const wasPutOff = computed(() => {
+  const [armed, fired] = (chain.value?.causes ?? []).slice(-2).map(({ event }) => event);
+  if (armed?.kind !== 'timer-armed' || fired?.kind !== 'timer-fired' || fired.timer !== 'election')
+    return false;
+  return Math.abs(fired.atNs - fired.lateNs - armed.deadlineNs) > PUT_OFF_NS_MIN;
+});
 const facts = computed(() => {
   if (!detail.value) return [];
   const { event } = detail.value;
@@ -44,6 +52,10 @@ const facts = computed(() => {
     <template v-else-if="detail">
       <h3 class="mb-1.5 text-title font-semibold wrap-anywhere">{{ detail.text }}</h3>
       <FactList :facts="facts" />
+      <p v-if="wasPutOff" class="mt-1.5 text-t2">
+        Its time has changed since it was armed. Each message of a leader starts this timer anew, and the
+        trace has no event for that.
+      </p>
       <button v-if="message" type="button" class="button mt-2" @click="selection.select('message', message)">
         Show the message
       </button>

@@ -48,9 +48,9 @@ const bothWays = computed(() => back.value.every((link) => links.value.includes(
     </p>
     <div class="flex flex-wrap gap-1.5">
       <button
-        v-if="!bothWays"
         type="button"
         class="button"
+        :disabled="bothWays"
         @click="selection.selectLinks([...links, ...back])"
       >
         Both ways

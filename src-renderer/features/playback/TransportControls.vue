@@ -95,10 +95,10 @@ const BUTTON = 'button button-bare h-7 w-7 !px-0 text-t2 hover:text-t1';
     <DropdownMenuRoot>
       <DropdownMenuTrigger
         class="button mono"
-        :aria-label="`Lens: ${rateWords(cursor.rate)}`"
+        :aria-label="`Lens ${label}: ${rateWords(cursor.rate)}`"
         title="How fast the recording is shown (, slower, . faster)"
       >
-        <span v-if="run.live" class="group-data-compact/bar:hidden">lens</span>{{ label }}
+        <span v-if="run.live" class="group-data-compact/bar:hidden">lens</span> {{ label }}
       </DropdownMenuTrigger>
       <DropdownMenuPortal>
         <DropdownMenuContent class="menu" align="start" :side-offset="4">

@@ -30,6 +30,13 @@ const groups = computed(() => {
 const stopsAtFinding = ref(false);
 const error = computed(() => (library.error?.task === 'scenario' ? library.error.text : null));
 const field = useTemplateRef('field');
+const lists = useTemplateRef('lists');
+
+function goTo(group: string): void {
+  const list = lists.value?.find(({ ariaLabel }) => ariaLabel === group);
+  list?.scrollIntoView();
+  list?.querySelector('summary')?.focus();
+}
 
 function onChosen(): void {
   const file = field.value?.files?.[0];
@@ -66,7 +73,12 @@ function onChosen(): void {
       Freeze the cluster at the first finding
     </label>
     <p v-if="error" role="alert" class="mb-2 border-l-2 border-fault pl-3 text-fault">{{ error }}</p>
-    <ul v-for="[group, scenarios] in groups" :key="group" :aria-label="group">
+    <div class="mt-2 flex flex-wrap gap-1" role="group" aria-label="Go to a group of scenarios">
+      <button v-for="[group] in groups" :key="group" type="button" class="chip" @click="goTo(group)">
+        {{ group }}
+      </button>
+    </div>
+    <ul v-for="[group, scenarios] in groups" :key="group" ref="lists" :aria-label="group">
       <li class="mt-3 mb-1 font-semibold" aria-hidden="true">{{ group }}</li>
       <li
         v-for="scenario in scenarios"

@@ -274,6 +274,10 @@ onUnmounted(dispose);
         <template v-if="isUntold">The logs of these servers do not tell which entries they hold.</template>
         <template v-else>No {{ run.words.entry }} has been {{ run.words.appended }} at this moment.</template>
       </p>
+      <p v-if="!isSlots && lastIndex > 0" class="sticky left-0 px-4 pb-1 text-small text-t2">
+        Each cell is a log entry and shows its term. Solid: known there as committed. Underlined: applied
+        last.
+      </p>
       <SlotLegend v-if="isSlots && !timeline.asTable && lastIndex > 0" />
     </div>
   </div>

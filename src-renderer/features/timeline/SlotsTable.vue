@@ -38,7 +38,7 @@ const slots = computed(() => slotsInWords(props.window, props.rows, props.indexe
             v-if="slot.term !== null"
             type="button"
             class="mono cursor-pointer underline-offset-2 hover:underline"
-            :aria-label="`Follow slot ${slot.index}`"
+            :aria-label="`Follow slot ${count(slot.index)}`"
             @click="following.follow({ kind: 'entry', index: slot.index, term: slot.term })"
           >
             {{ count(slot.index) }}

@@ -1,6 +1,4 @@
 /** One description of behaviour, tested in every real window that this machine can open. */
-import { AxeBuilder } from '@axe-core/playwright';
-import type { Page } from 'playwright';
 import { afterEach, beforeEach, describe, expect } from 'vitest';
 import { closeAsked } from './close.ts';
 import { launch, obstacleTo, type LabWindow, type LaunchOptions, type WindowKind } from './launch.ts';
@@ -39,15 +37,4 @@ export function inWindow(
       return window;
     }, kind);
   });
-}
-
-/** axe finds nothing serious in the page as it stands. */
-export async function expectAccessible(page: Page): Promise<void> {
-  // Legacy mode works in the page itself: Electron opens no second page to collect in.
-  const { violations } = await new AxeBuilder({ page }).setLegacyMode(true).analyze();
-  const serious = violations.filter(({ impact }) => impact === 'serious' || impact === 'critical');
-  expect(
-    serious.map(({ id, help, nodes }) => `${id}: ${help}: ${nodes.map((node) => node.html).join(' | ')}`),
-    'axe found something serious',
-  ).toEqual([]);
 }

@@ -137,7 +137,7 @@ describe('the story of an entry that a cut-off leader took', () => {
     expect(stagesOn(entry, leader)).toEqual(['created', 'durable', 'truncated']);
     expect(entry.missing[0]).toEqual({
       node: null,
-      text: 'never committed: durable on 1 of 3 nodes',
+      text: 'never committed: it had been durable on 1 of 3 nodes',
     });
     const others = ['n1', 'n2', 'n3'].filter((node) => node !== leader);
     for (const node of others) {

@@ -317,7 +317,7 @@ describe('what came out of two points', () => {
 
   it('is said in a sentence, with whether it may be chance', () => {
     expect(conclusionOf([point, compared(252, 0.0001)], 'election', 'ms')).toBe(
-      'A trial takes longer with 150–155 ms than with 150–300 ms in 60 of 100 cases; that is hardly chance (p < 0.001). Medians: 252 ms with 150–155 ms, 170 ms with 150–300 ms.',
+      'It is quicker with 150–300 ms. A trial takes longer with 150–155 ms than with 150–300 ms in 60 of 100 cases; that is hardly chance (p < 0.001). Medians: 252 ms with 150–155 ms, 170 ms with 150–300 ms.',
     );
     expect(conclusionOf([point, compared(175, 0.4)], 'election', 'ms')).toMatch(
       /^These trials do not show a difference between 150–300 ms and 150–155 ms \(p = 0\.400\)\./,

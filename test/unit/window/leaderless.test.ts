@@ -49,7 +49,7 @@ function scenarioOf(steps: string): string {
 version: 1
 title: A leader is lost
 cluster: { nodes: 5, profile: raft-paper, options: { preVote: false, checkQuorum: true } }
-workload: { clients: 3 }
+workload: { clients: 3, perSecond: 300 }
 steps:
   - let: { $old: leader, $other: follower }
   - after: 700ms

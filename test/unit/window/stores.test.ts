@@ -343,7 +343,7 @@ describe('the announcement of elections', () => {
     await openLive();
     lab.push(snapshotAt(3e9, { elections: [ELECTION] }));
     await settle();
-    expect(useAnnouncer().text).toBe('n2 elected, 260 ms without a leader, leader of term 3.');
+    expect(useAnnouncer().text).toBe('n2 elected, 260 ms without a leader; it is leader of term 3.');
     useAnnouncer().announce('');
     lab.push(snapshotAt(4e9, { elections: [ELECTION] }));
     await settle();
@@ -352,7 +352,7 @@ describe('the announcement of elections', () => {
     const next = { ...ELECTION, number: ELECTION.number + 1, firstCommitNs: null, firstCommitMs: null };
     lab.push(snapshotAt(5e9, { elections: [ELECTION, next] }));
     await settle();
-    expect(useAnnouncer().text).toBe('n2 elected, leader of term 3.');
+    expect(useAnnouncer().text).toBe('n2 elected; it is leader of term 3.');
     stop();
   });
 });

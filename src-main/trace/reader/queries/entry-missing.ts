@@ -33,7 +33,10 @@ export function missingSteps(
   if (!moments.some(({ stage }) => stage === 'committed' || stage === 'restored')) {
     const holders = new Set(moments.filter(({ stage }) => stage === 'durable').map(({ where }) => where));
     const members = membersAt(trace, first.atNs).length;
-    missing.push({ node: null, text: `never ${committed}: durable on ${holders.size} of ${members} nodes` });
+    missing.push({
+      node: null,
+      text: `never ${committed}: it had been durable on ${holders.size} of ${members} nodes`,
+    });
   }
   for (const node of membersAt(trace, first.atNs)) {
     const own = moments.filter(({ where }) => where === node).map(({ stage }) => stage);

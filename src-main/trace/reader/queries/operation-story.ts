@@ -105,6 +105,6 @@ function missingOf(
   if (requests > answers) lack(`${requests - answers} of ${requests} requests were never answered`);
   if (outcome === 'open') lack('the client was still waiting when the recording ended');
   if (outcome === 'unknown')
-    lack(`its client gave up without an answer${error === null ? '' : `: ${error}`}`);
+    lack(`its client did not learn the outcome${error === null ? '' : `: ${error}`}`);
   return [...missing, ...entries.flatMap((entry) => entry.missing)];
 }

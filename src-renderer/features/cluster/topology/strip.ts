@@ -94,8 +94,12 @@ function drawBands(
   let labelFrom = -Infinity;
   for (const band of seen) {
     if (band.left < labelFrom) continue;
-    context.fillText(band.label, band.left + 0.25 * rem, 0.125 * rem);
-    labelFrom = band.left + context.measureText(band.label).width + rem;
+    // Faults that begin under this label get none of their own.
+    const endsAt = band.left + context.measureText(band.label).width + rem;
+    const others = seen.filter(({ left }) => left >= band.left && left < endsAt).length - 1;
+    const label = others > 0 ? `${band.label} +${others}` : band.label;
+    context.fillText(label, band.left + 0.25 * rem, 0.125 * rem);
+    labelFrom = band.left + context.measureText(label).width + rem;
   }
 }
 
