@@ -1,27 +1,32 @@
 /** What takes longest begins first: begun last, it would keep one worker busy while the other has nothing left to do. */
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
-/** Files that take half a minute or more on two slow cores, the longest of a project first. */
+/** Files with real processes or windows wait half of their time: three of them keep two processors busy. */
+export const FILES_AT_ONCE = 3;
+
+/** The longest files of each project, the longest first. */
 const LONGEST = [
+  'unit/exercises/shipped-exercises',
   'unit/scenarios/shipped-scenarios',
-  'unit/simulation/command-line',
-  'unit/checks/live/live-checking',
-  'unit/experiments/trials/command-line',
-  'unit/experiments/trials/running',
-  'unit/simulation/determinism',
+  'unit/trace/leaderless-runs',
+  'unit/simulation/paxos-hunting',
   'cluster/scenarios',
   'cluster/planted-bugs',
-  'cluster/hostile/hostile',
-  'cluster/faults',
-  'cluster/scenario-steps',
-  'cluster/exchange',
+  'cluster/examples-in-docs',
+  'cluster/exercises',
   'cluster/failpoints',
+  'cluster/faults',
   'cluster/leader-crash',
-  'e2e/journey',
-  'e2e/checks',
-  'e2e/follow',
+  'cluster/disk-faults',
+  'e2e/exercises-by-mouse',
+  'e2e/exercise',
   'e2e/gallery',
-  'e2e/report',
+  'e2e/follow',
+  'e2e/first-run',
+  'e2e/journey',
+  'e2e/paxos',
+  'e2e/fork',
+  'e2e/checks',
 ];
 
 const rankOf = ({ moduleId }: TestSpecification): number => {

@@ -2,19 +2,25 @@ import path from 'node:path';
 import vue from '@vitejs/plugin-vue';
 import { defineConfig } from 'vitest/config';
 import { compileCacheFolder } from '../src-main/cluster/compile-cache.ts';
-import { LongestFirst } from './longest-first.ts';
+import { FILES_AT_ONCE, LongestFirst } from './longest-first.ts';
 
 const root = path.resolve(import.meta.dirname, '..');
 /** They put something else in the place of a module, so each needs modules of its own. */
 const mocked = 'test/unit/**/*.mocked.test.ts';
-/** A cluster to which clients write takes all the processors there are: whatever runs beside it waits, and it waits for that. */
-const live = 'test/e2e/{faults-{drawn,on-connections,on-disks,on-messages,on-nodes},gallery-live}.test.ts';
+/** A cluster to which clients write without a pause takes all the processors there are: whatever runs beside it waits, and it waits for that. */
+const live = 'test/e2e/gallery-live.test.ts';
 /** They measure times to the millisecond, or have many nodes that die and come back. */
 const alone = 'test/cluster/{faults-measured,heavy-scenarios,membership}.test.ts';
 /** Vitest would leave one processor to whoever watches, which is half of a small machine. */
 const maxWorkers = '100%';
 
-const onProcesses = { pool: 'forks', testTimeout: 120_000, hookTimeout: 60_000 } as const;
+/** They import what only Vite can: components and pages of the manual. */
+const ofWindow = 'test/unit/window/**/*.test.ts';
+/** Node runs the sources as they are, from its cache of compiled code; through Vite every call of an import costs a look-up. */
+const natively = { experimental: { viteModuleRunner: false, nodeLoader: false } } as const;
+
+const inProcess = { isolate: false, maxWorkers, testTimeout: 20_000, hookTimeout: 20_000 } as const;
+const onProcesses = { ...natively, pool: 'forks', testTimeout: 120_000, hookTimeout: 60_000 } as const;
 
 const inWindows = {
   globalSetup: 'test/e2e/setup.ts',
@@ -22,15 +28,16 @@ const inWindows = {
   testTimeout: 120_000,
   hookTimeout: 120_000,
   // A window shows what it was told a few frames later, and a busy machine takes its time for those.
-  expect: { poll: { timeout: 10_000 } },
+  expect: { poll: { timeout: 10_000, interval: 100 } },
 } as const;
 
 /**
  * Projects, picked with `--project`:
- * - `unit`: pure or in-process, in parallel; files share the modules that they load, which is most of the work. `unit-mocked` does not.
- * - `cluster`: real processes on real sockets and disks, two files at a time: they wait more than they compute, and what they assert holds on a
- *   busy machine; then `cluster-alone`, one file at a time;
- * - `e2e`: real windows over a finished build, two files at a time, each on a display of its own; then `e2e-live`, one file at a time;
+ * - `unit`: pure or in-process, in parallel; files share the modules that they load, which is most of the work. `unit-window` does so through
+ *   Vite; `unit-mocked` does not share.
+ * - `cluster`: real processes on real sockets and disks, three files at a time: they wait more than they compute, and what they assert holds on a
+ *   busy machine; before them `cluster-alone`, one file at a time, which leaves lint and types the processor that they wait for;
+ * - `e2e`: real windows over a finished build, three files at a time, each on a display of its own; then `e2e-live`, one file at a time;
  * - `package`: what people install, installed;
  * - `bench`: how fast and how dear it is. Not part of `npm test`: figures mean little while other things run.
  */
@@ -50,13 +57,12 @@ export default defineConfig({
         test: {
           name: 'unit',
           include: ['test/unit/**/*.test.ts'],
-          exclude: [mocked],
-          isolate: false,
-          maxWorkers,
-          testTimeout: 20_000,
-          hookTimeout: 20_000,
+          exclude: [mocked, ofWindow],
+          ...inProcess,
+          ...natively,
         },
       },
+      { extends: true, test: { name: 'unit-window', include: [ofWindow], exclude: [mocked], ...inProcess } },
       {
         extends: true,
         test: { name: 'unit-mocked', include: [mocked], maxWorkers, testTimeout: 20_000 },
@@ -67,7 +73,8 @@ export default defineConfig({
           name: 'cluster',
           include: ['test/cluster/**/*.test.ts'],
           exclude: [alone],
-          maxWorkers: 2,
+          maxWorkers: FILES_AT_ONCE,
+          sequence: { groupOrder: 2 },
           // Counts the tests that are marked as concurrent.
           maxConcurrency: 2,
           ...onProcesses,
@@ -89,7 +96,9 @@ export default defineConfig({
           name: 'e2e',
           include: ['test/e2e/**/*.test.ts'],
           exclude: [live],
-          maxWorkers: 2,
+          maxWorkers: FILES_AT_ONCE,
+          // Loading the driver anew costs each file half a second.
+          isolate: false,
           ...inWindows,
         },
       },
@@ -105,7 +114,13 @@ export default defineConfig({
       },
       {
         extends: true,
-        test: { name: 'package', include: ['test/package/**/*.test.ts'], pool: 'forks' },
+        test: {
+          name: 'package',
+          include: ['test/package/**/*.test.ts'],
+          pool: 'forks',
+          ...natively,
+          maxWorkers,
+        },
       },
       {
         extends: true,

@@ -65,7 +65,7 @@ export function paced(text: string): string {
   if (text.includes('ballotsOutbid')) return text;
   const scenario = parseDocument(text);
   const workload = scenario.get('workload');
-  if (isMap(workload) && !workload.has('perSecond')) workload.set('perSecond', 150);
+  if (isMap(workload) && !workload.has('perSecond')) workload.set('perSecond', 80);
   return String(scenario);
 }
 

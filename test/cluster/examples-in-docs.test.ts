@@ -13,10 +13,14 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import Database from 'better-sqlite3';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { shippedScenario } from '../../src-main/scenarios/scenario.ts';
+import { paced } from './a-scenario.ts';
 import { cli, lab, root } from './the-lab.ts';
 
 const DOCS = path.join(root, 'resources/docs');
 const SHORTER: readonly (readonly [long: string, short: string])[] = [
+  ['run random', 'run paced-random.yml'],
+  ['run leader-crash', 'run paced-leader-crash.yml'],
   ['--for 24h', '--for 3s'],
   ['--schedules 10000', '--schedules 200'],
   ['experiment my.yaml', 'experiment my.yaml --trials 2 --quantiles 50'],
@@ -44,6 +48,8 @@ function writeFiles(folder: string, text: string, commands: readonly string[]): 
   const names = new Set(commands.flatMap((command) => command.match(/\b[\w-]+\.yaml\b/g) ?? []));
   const [, shown] = /^```yaml\n((?:#.*\n)?format: [^]*?)^```$/m.exec(text) ?? [];
   for (const name of names) writeFileSync(path.join(folder, name), shown ?? '');
+  for (const name of ['random', 'leader-crash'])
+    writeFileSync(path.join(folder, `paced-${name}.yml`), paced(shippedScenario(name).text));
 }
 
 function runIn(folder: string, args: readonly string[]): Promise<{ code: number; said: string }> {
@@ -80,7 +86,7 @@ describe('the commands of the manual', () => {
       }
       if (command.includes('sqlite3')) {
         const trace = path.join(folder, 'run.qlab');
-        if (!existsSync(trace)) await lab('run', 'leader-crash', '--engine', 'simulation', '--trace', trace);
+        if (!existsSync(trace)) await lab('run', 'figure-8', '--engine', 'simulation', '--trace', trace);
         query(folder, command);
         continue;
       }

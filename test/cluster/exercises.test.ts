@@ -75,7 +75,7 @@ it('a folder of traces and results is one table, without a path', async () => {
 
 it('a trace of anything else is no attempt, and an exercise that is not there is refused', async () => {
   const trace = folder.trace('other');
-  expect((await lab('run', 'leader-crash', '--engine', 'simulation', '--trace', trace)).code).toBe(0);
+  expect((await lab('run', 'stale-read', '--engine', 'simulation', '--trace', trace)).code).toBe(0);
   const graded = await lab('exercise', 'grade', trace);
   expect(graded).toMatchObject({ code: 2, stdout: '' });
   expect(graded.stderr).toContain('is no attempt at an exercise');

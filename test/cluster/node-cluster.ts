@@ -5,6 +5,7 @@ import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { childEntry } from '../../src-main/cluster/children.ts';
 import { ClusterPorts } from '../../src-main/cluster/ports.ts';
 import { votersOnly } from '../../src-main/consensus/configuration.ts';
 import { RAFT_DEFAULTS } from '../../src-main/consensus/raft/options.ts';
@@ -26,7 +27,6 @@ import type { Configuration, OperatorInput } from '../../src-main/consensus/repl
 import type { EventPayload } from '../../src-main/trace/model/events.ts';
 import { CALM_TIMERS } from './calm-timers.ts';
 
-const sources = path.resolve(import.meta.dirname, '../../src-main/node');
 const conditionMsMax = 60_000;
 
 export const calmOptions: RaftOptions = {
@@ -99,7 +99,7 @@ export class NodeCluster {
   launch(id: string, changes: Partial<NodeStart> = {}): { ready: Promise<void>; failure: Promise<string> } {
     const incarnation = (this.#incarnations.get(id) ?? 0) + 1;
     this.#incarnations.set(id, incarnation);
-    const child = forkEntry('main.ts');
+    const child = forkEntry('node');
     const start: ToNode = {
       kind: 'start',
       runId: 'test-run',
@@ -138,7 +138,7 @@ export class NodeCluster {
 
   async startAll(): Promise<void> {
     await Promise.all(this.members.map(({ id }) => this.start(id)));
-    this.#load = forkEntry('client/main.ts');
+    this.#load = forkEntry('load');
     const ready = new Promise<void>((resolve) => {
       this.#load?.on('message', (message: FromLoad) => {
         if (message.kind === 'ready') resolve();
@@ -299,8 +299,8 @@ export async function until<T>(
   }
 }
 
-function forkEntry(entry: string): ChildProcess {
-  return fork(path.join(sources, entry), [], {
+function forkEntry(kind: 'node' | 'load'): ChildProcess {
+  return fork(childEntry(kind), [], {
     serialization: 'advanced',
     stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
   });

@@ -8,7 +8,7 @@ let folder: ScenarioFolder;
 beforeAll(() => (folder = new ScenarioFolder()));
 afterAll(() => folder.remove());
 
-/** Other files run them: two look closer, and two need a machine for themselves. */
+/** Other files run them: two look closer, and the heavy ones need a machine for themselves. */
 const elsewhere = ['leader-crash', 'membership', ...HEAVY];
 
 describe('shipped scenarios on real processes', () => {

@@ -4,13 +4,14 @@ import os from 'node:os';
 import path from 'node:path';
 import type { TestProject } from 'vitest/node';
 import { ensureBuilt } from '../../src-main/desktop/launcher/build.ts';
+import { FILES_AT_ONCE } from '../longest-first.ts';
 import { startDisplay } from './harness/display.ts';
 import type { ChromiumFound } from './harness/provided.ts';
 import { provisionRuntime } from './runtime/provision.ts';
 
 const root = path.resolve(import.meta.dirname, '../..');
 /** One for each file that runs at the same time: windows on one display take the focus from each other. */
-const DISPLAYS = 2;
+const DISPLAYS = FILES_AT_ONCE;
 const say = (line: string) => console.log(`e2e: ${line}`);
 
 function findChromium(): ChromiumFound {
@@ -18,6 +19,8 @@ function findChromium(): ChromiumFound {
   const places = named
     ? [named]
     : [
+        // The same engine without a browser's own bars and pages: it starts in a quarter of the processor time.
+        '/usr/bin/chromium-headless-shell',
         '/usr/bin/chromium',
         '/usr/bin/chromium-browser',
         '/usr/bin/google-chrome',

@@ -33,9 +33,11 @@ export class FaultWindow {
     if (clients > 0) await this.load(clients);
   }
 
-  /** So many clients write from now on. */
+  /** So many clients write from now on, at a steady rate: without a pause they would take all processors. */
   async load(clients: 0 | 8): Promise<void> {
-    await this.page.getByRole('radio', { name: clients === 0 ? 'Off' : '8 clients' }).click();
+    const name = clients === 0 ? 'Off' : '50/s';
+    await this.page.getByRole('radio', { name }).click();
+    await this.page.getByRole('radio', { name, checked: true }).waitFor({ timeout: WAIT_MS });
   }
 
   box(node: string): Locator {

@@ -151,7 +151,10 @@ export async function launchBrowser(options: LaunchOptions = {}): Promise<LabWin
   if (!found.available) throw new Error(found.reason);
   const { home, remove } = await dataRoot(options.home);
   const server = await serveLab(home, options.open ?? []);
-  const browser = await chromium.launch({ executablePath: found.executable, args: sandboxSwitches() });
+  const browser = await chromium.launch({
+    executablePath: found.executable,
+    args: [...sandboxSwitches(), NO_GRAPHICS_CARD],
+  });
   let size = options.size ?? SIZE;
   const context = await browser.newContext({ viewport: size });
   const page = await context.newPage();

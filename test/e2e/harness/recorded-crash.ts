@@ -8,7 +8,7 @@ import { inject } from 'vitest';
 import './provided.ts';
 
 const root = path.resolve(import.meta.dirname, '../../..');
-export const cli = path.join(root, 'src-main/cli/main.ts');
+export const cli = path.join(root, 'out/main/cli.js');
 const LOOK_MS = 200;
 
 /** Path of the closed trace, which nobody may write to. Whoever asks first records it; the others wait for that. */
