@@ -97,8 +97,12 @@ watch(
           {{ capital(run.words.entry) }} {{ count(other.index) }} of {{ run.words.named(other.term) }}
         </button>
       </div>
-      <ul v-if="followed.missing.length > 0" class="mb-1.5" aria-label="What never happened">
-        <li v-for="text in missingLines(followed.missing)" :key="text" class="text-fault">{{ text }}</li>
+      <ul
+        v-if="followed.missing.length > 0"
+        class="mb-1.5 list-disc pl-4 text-t2 marker:text-fault"
+        aria-label="What never happened"
+      >
+        <li v-for="text in missingLines(followed.missing)" :key="text">{{ text }}</li>
       </ul>
       <ol ref="list" class="-mx-3.5 max-h-[45vh] overflow-y-auto" aria-label="Steps">
         <li v-for="(row, at) in rows" :key="`${row.moment.event} ${row.moment.label}`">

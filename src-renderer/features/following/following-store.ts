@@ -37,6 +37,7 @@ export const useFollowingStore = defineStore('following', () => {
   /** What somebody is being asked to name. */
   const asking = ref<'entry' | 'operation' | null>(null);
   let wish = 0;
+  let looksUnderWay = 0;
 
   /** Resolves once it is shown, or the error says why it is not. */
   async function follow(next: FollowTarget): Promise<void> {
@@ -57,7 +58,8 @@ export const useFollowingStore = defineStore('following', () => {
     const told = kind === 'message' ? moments : [first, done];
     const inSight = told.some(({ atNs }) => contains(timeline.view, atNs));
     const isDot = kind !== 'message' && done.atNs - first.atNs < spanOf(timeline.view) * DOT_SHARE;
-    if (inSight && !isDot) return;
+    // The live edge would carry it out of sight.
+    if (inSight && !isDot && (kind === 'message' || timeline.follow !== 'edge')) return;
     timeline.show(first.atNs, Math.max(done.atNs, first.atNs + 1_000));
   }
 
@@ -68,11 +70,12 @@ export const useFollowingStore = defineStore('following', () => {
     error.value = null;
   }
 
-  /** Whichever look finds it first reveals it: on a live run the next look may overtake the first, or the first may come before the recorder. */
+  /** Whichever look finds it first reveals it: on a live run the first look may come before the recorder. */
   async function look(): Promise<void> {
     const wanted = target.value;
     if (!wanted) return;
     const number = ++wish;
+    looksUnderWay++;
     try {
       const found = await ask(wanted);
       if (number !== wish) return;
@@ -87,6 +90,8 @@ export const useFollowingStore = defineStore('following', () => {
     } catch (cause) {
       // What was found before stays: the next look may be answered.
       if (number === wish && followed.value === null) refuse(sentenceOf(cause));
+    } finally {
+      looksUnderWay--;
     }
   }
 
@@ -174,7 +179,8 @@ export const useFollowingStore = defineStore('following', () => {
   watch(
     () => (run.live && target.value ? Math.floor(run.endNs / (LIVE_MS * 1e6)) : null),
     (tick) => {
-      if (tick !== null) void look();
+      // On a busy machine each look would overtake the one before, and none would be shown.
+      if (tick !== null && looksUnderWay === 0) void look();
     },
   );
   onScopeDispose(() => wish++);

@@ -197,6 +197,19 @@ describe('an entry that is followed', () => {
     expect(useFollowingStore().followed).toBeNull();
   });
 
+  it('is shown on a live run, however long the trace takes to answer', async () => {
+    lab.setRuns(summary({ status: 'live', durationNs: 0 }));
+    await settle();
+    const answers: ((story: typeof ENTRY) => void)[] = [];
+    lab.onQuery('entryStory', () => new Promise((answer) => answers.push(answer)));
+    const following = useFollowingStore().follow({ kind: 'entry', index: 7, term: 2 });
+    lab.push(snapshotAt(9e9));
+    await settle();
+    answers[0]?.(ENTRY);
+    await following;
+    expect(useAnnouncer().text).toBe('Following: Entry 7 of term 2.');
+  });
+
   it('is looked at again while its run goes on', async () => {
     await useFollowingStore().follow({ kind: 'entry', index: 7, term: 2 });
     lab.setRuns(summary({ status: 'live', durationNs: 0 }));
