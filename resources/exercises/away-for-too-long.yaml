@@ -34,7 +34,7 @@ objectives:
       - { did: { partition: follower }, as: $away }
       - { when: $away needs a snapshot }
   - id: brought-back
-    text: Look at its log below, and heal the cut. It catches up in one leap.
+    text: Its box says how far it is behind. Heal the cut, and it catches up in one leap.
     moments:
       - { did: heal }
       - { when: snapshot installed on $away }

@@ -22,13 +22,15 @@ setup:
     # So slow that the two stay in step: what a machine adds by chance could let one of them win.
     - delay: { on: all, by: 40ms }
 
+logs: true
 offers:
   both:
     label: Write red at n1 and green at n2
     do:
       - { put: { key: colour, value: red, node: n1, only: true, awaited: false } }
       - { put: { key: colour, value: green, node: n2, only: true, awaited: false } }
-  wait: { label: Let the one who is outbid wait, during: settled, do: { options: { backOffMs: 400 } } }
+  # After so many defeats a pause is many times as long.
+  wait: { label: Let the one who is outbid wait, during: settled, do: { options: { backOffMs: 100 } } }
 
 questions:
   - id: both
@@ -57,14 +59,15 @@ hints:
 explain: |
   A proposer needs two rounds, and the other one's higher ballot spoils the second. Both do that to each other, and nothing is ever chosen, though no node
   dies and no message is lost. A random pause after a defeat is enough: one of them is alone for long enough. Raft's random timeouts do the same, and a
-  leader makes duels rare. Which value won stands in the row “slots” of the Timeline.
+  leader makes duels rare. Which value won stands in the row “chosen” below the cluster, in slot 1.
 
 solution:
   - offer: both
   - wait: ballot 3001 reached
   - after: 1s
     offer: wait
-  - { after: 5s, say: One waits and the other finishes }
+  - wait: 2 operations acknowledged
+  - { after: 1s, say: One waits and the other finishes }
 
 decoys:
   - name: They wait from the beginning

@@ -93,7 +93,7 @@ hints:
   - Press the buttons from left to right, and wait after each until a node has the star.
 
 explain: |
-  You wrote off, and read on: the write is lost.
+  You wrote “off”, and were told “on”: the write is lost.
   Each node had said that the write is on its disk, so the client was told ok. It was in the memory of the disks alone, and the power took all three copies at
   once. Copies help when machines fail one by one. That is why a node waits for its disk before it promises anything. The findings, which the
   line at the bottom counts, are the promises that were broken.

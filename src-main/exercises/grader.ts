@@ -223,7 +223,7 @@ export class Grader {
     const isRight = event === undefined ? this.#played !== null : [event, of].includes(culprit.of);
     if (isRight) return { ...doneInPanel('point'), place: culprit };
     const [node = 'That node'] = String(event).split('/');
-    this.#lapse = `${node} followed the rules there, as far as it could know. “Cause and effects” at the right shows what came before.`;
+    this.#lapse = `Not this one: ${node} followed the rules there, as far as it could know. Try the finding’s other events, and their causes.`;
     return undefined;
   }
 

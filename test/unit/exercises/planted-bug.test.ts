@@ -54,7 +54,7 @@ it('an event is found by whatever its node did in that step, and by nothing else
   expect(wrong.objectives[0]).toMatchObject({
     verdict: 'not-yet',
     reason:
-      'n2 followed the rules there, as far as it could know. “Cause and effects” at the right shows what came before. Next: select the event, and press “This is it”.',
+      'Not this one: n2 followed the rules there, as far as it could know. Try the finding’s other events, and their causes. Next: select the event, and press “This is it”.',
   });
   // Its answer is as good as the vote.
   for (const event of ['n2/1/3', 'n2/1/12'])
