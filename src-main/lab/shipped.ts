@@ -2,8 +2,9 @@
 import type { ProfileSummary, ScenarioSummary } from '../api/contract.ts';
 import type { PublishedCurves } from '../experiments/model/results.ts';
 import { listProfiles } from '../scenarios/profile.ts';
-import { bugScenarios, shippedScenarios } from '../scenarios/scenario.ts';
+import { bugScenarios, shippedScenarios, type ShippedScenario } from '../scenarios/scenario.ts';
 import { publication, publications } from '../experiments/trials/published.ts';
+import { PROTOCOL_IDS } from '../trace/model/protocols.ts';
 
 export function profileSummaries(): ProfileSummary[] {
   return listProfiles().map(({ name, title, description, options }) => ({
@@ -20,7 +21,10 @@ let scenarios: ScenarioSummary[] | undefined;
 
 /** Scenarios of planted bugs are titled by what happens in them: their names would say what there is to find. */
 export function scenarioSummaries(): ScenarioSummary[] {
-  scenarios ??= [...shippedScenarios(), ...bugScenarios()].map(({ name, scenario }) => ({
+  scenarios ??= [
+    ...shippedScenarios(),
+    ...bugScenarios().sort((a, b) => protocolRank(a) - protocolRank(b)),
+  ].map(({ name, scenario }) => ({
     name,
     group: scenario.group,
     title: scenario.title,
@@ -29,6 +33,10 @@ export function scenarioSummaries(): ScenarioSummary[] {
     profile: scenario.cluster.profile,
   }));
   return scenarios;
+}
+
+function protocolRank({ scenario }: ShippedScenario): number {
+  return PROTOCOL_IDS.indexOf(scenario.cluster.protocol ?? 'raft');
 }
 
 /** Curves that others have published. */

@@ -4,6 +4,7 @@ import { computed, ref, watch } from 'vue';
 import CommandButton from '../components/CommandButton.vue';
 import InspectorSection from '../components/InspectorSection.vue';
 import RoleLegend from '../components/RoleLegend.vue';
+import { useWindowRoom } from '../components/window-room.ts';
 import WorkPane from '../components/WorkPane.vue';
 import ContestChip from '../features/cluster/ContestChip.vue';
 import ElectionChip from '../features/cluster/ElectionChip.vue';
@@ -42,6 +43,8 @@ watch(
 const asleep = computed(
   () => displayed.nodes.length > 0 && displayed.nodes.every((node) => node.status === 'absent'),
 );
+const room = useWindowRoom();
+const hasLegend = computed(() => room.value >= 1_500);
 </script>
 
 <template>
@@ -56,10 +59,11 @@ const asleep = computed(
         }}</CommandButton>
       </div>
       <WorkloadSwitch v-if="run.live" />
-      <RoleLegend class="ml-auto max-[1450px]:hidden" />
+      <RoleLegend v-if="hasLegend" class="ml-auto" />
       <button
         type="button"
-        class="button button-bare h-7 text-t2 max-[1450px]:ml-auto"
+        class="button button-bare h-7 text-t2"
+        :class="!hasLegend && 'ml-auto'"
         :aria-pressed="hasLogs"
         :title="`${run.words.logs} below the cluster, in place of the operations`"
         :aria-label="`${run.words.logs} below the cluster`"
@@ -79,17 +83,17 @@ const asleep = computed(
       </button>
     </template>
 
-    <div class="relative flex h-full flex-col">
+    <div class="relative flex h-full flex-col overflow-x-hidden overflow-y-auto">
       <p v-if="cluster.error" role="alert" class="border-b border-line px-3 py-1.5 text-fault">
         The state at the cursor cannot be read: {{ cluster.error }}
       </p>
       <div class="flex min-h-11 shrink-0 flex-wrap items-center gap-2 px-3 pt-2">
         <FrozenNote />
         <LensNote />
-        <ElectionChip v-if="run.words.isLed" />
-        <ContestChip v-else />
+        <ContestChip v-if="!run.words.isLed" />
+        <ElectionChip v-else-if="!faults.frozen" />
       </div>
-      <div class="relative min-h-0 flex-1">
+      <div class="relative flex-1" :class="hasLogs ? 'min-h-52' : 'min-h-0'">
         <NodesTable v-if="asTable" />
         <TopologyPane v-else />
         <div v-if="asleep" class="pointer-events-none absolute inset-0 grid place-items-center">

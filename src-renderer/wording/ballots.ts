@@ -112,12 +112,9 @@ export function stageWords({ stage, by }: NodeBallot, { number }: ProtocolWords)
   }
 }
 
-/** The same where the ballot is not named beside it. */
+/** The same for a node's box, which names the ballot and not its slot. */
 export function ownBallotWords(own: NodeBallot, words: ProtocolWords): string {
-  if (own.stage === 'outbid') return stageWords(own, words);
-  return own.stage === 'chosen'
-    ? `slot ${own.slot} chosen`
-    : `${words.number(own.ballot)} ${stageWords(own, words)}`;
+  return own.stage === 'chosen' ? `slot ${own.slot} chosen` : stageWords(own, words);
 }
 
 /** Two or more whose newest ballots are for one slot, of which none has decided it; null while there are none. */

@@ -109,7 +109,7 @@ export const RAFT_WORDS: ProtocolWords = {
   vote: 'vote',
   votes: 'votes',
   votedFor: 'voted for',
-  noVote: 'no vote yet',
+  noVote: 'has not voted',
   candidates: 'candidates',
   voter: 'voter',
   voters: 'voters',

@@ -59,11 +59,12 @@ const learns = computed(() => props.node.status === 'running' && props.node.role
 const LINE_LENGTH = 16;
 /** Both where they fit. Of a follower its log tells more than its role, which the sign says as well. */
 const line = computed(() => {
+  if (props.form === 'mini' && props.cutOff) return { word: 'cut off', detail: '' };
   if (props.form === 'mini' || standing.value !== null) return { word: word.value, detail: '' };
   if (`${word.value} ${detail.value}`.length <= LINE_LENGTH)
     return { word: word.value, detail: detail.value };
   const follows = props.node.status === 'running' && props.node.role === 'follower';
-  return follows && detail.value !== ''
+  return follows && detail.value !== '' && detail.value !== run.words.noVote
     ? { word: '', detail: detail.value }
     : { word: word.value, detail: '' };
 });

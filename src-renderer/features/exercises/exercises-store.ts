@@ -142,6 +142,10 @@ export const useExercisesStore = defineStore('exercises', () => {
     announcer.announce('Solved.');
   }
 
+  // Elections of the preparation are no news of the exercise.
+  watch(isPreparing, (is) => {
+    if (!is && graded.value?.solved === false) announcer.announce('The exercise is ready.');
+  });
   watch(
     () => [run.runId, run.live] as const,
     ([runId]: readonly [RunId | null, boolean], before) => {

@@ -91,7 +91,7 @@ function toggle(link: string): void {
       <CommandButton command="held.deliver-all" hide-key>Deliver all</CommandButton>
       <CommandButton command="held.drop-all" hide-key>Drop all</CommandButton>
     </div>
-    <p class="mb-1 text-t2">What each does once it is delivered:</p>
+    <p class="mb-1 text-t2">What each does once it is delivered; new links come last:</p>
     <div
       ref="list"
       data-testid="held"

@@ -97,7 +97,8 @@ const operations = computed(() => displayed.state?.operations ?? null);
       <template v-else>
         <dt class="text-t2">workload</dt>
         <dd class="mono">
-          {{ displayed.state?.clients ? counted(displayed.state.clients, 'client') : 'off' }}
+          {{ displayed.state?.clients ? counted(displayed.state.clients, 'client') : 'off'
+          }}{{ displayed.state?.perSecond ? `, ${displayed.state.perSecond}/s` : '' }}
         </dd>
         <dt class="text-t2">acknowledged</dt>
         <dd class="mono">{{ count(operations.acknowledged) }} of {{ count(operations.invoked) }}</dd>

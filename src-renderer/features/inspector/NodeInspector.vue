@@ -36,9 +36,12 @@ const CLUSTER = [
   ['cluster.replace', 'Replace the disk'],
 ] as const;
 
-/** Where nobody leads nobody can be made to. */
+/** Where nobody leads nobody can be made to. The remedy of a failed node stands above its reason instead. */
 const commands = computed(() =>
-  run.words.isLed ? CLUSTER : CLUSTER.filter(([command]) => command !== 'cluster.transfer'),
+  CLUSTER.filter(
+    ([command]) =>
+      (command !== 'cluster.transfer' || run.words.isLed) && (command !== 'cluster.replace' || !failed.value),
+  ),
 );
 
 const fields = computed<[string, string][]>(() =>
@@ -66,7 +69,8 @@ const standing = computed(() => (state.value ? standingWord(state.value, configu
       }}</CommandButton>
       <CommandButton command="cluster.restart">Restart</CommandButton>
       <CommandButton command="fault.isolate" hide-key>Isolate</CommandButton>
-      <CommandButton v-if="run.words.isLed" command="cluster.campaign" hide-key>Time out</CommandButton>
+      <CommandButton v-if="failed" command="cluster.replace" hide-key>Replace the disk</CommandButton>
+      <CommandButton v-else-if="run.words.isLed" command="cluster.campaign" hide-key>Time out</CommandButton>
     </div>
     <p v-if="cutOff" class="mb-2.5 text-leader" data-testid="cut-off">
       It {{ CANNOT_COMMIT }}: too few {{ run.words.voters }} hear it and answer.
@@ -92,6 +96,7 @@ const standing = computed(() => (state.value ? standingWord(state.value, configu
       Hands over to {{ state.transfer.to }}:
       {{ state.transfer.asked ? 'it was told to time out' : 'waits until it has the whole log' }}
     </p>
+    <p v-if="failed" class="mb-1 text-t2">When it last ran:</p>
     <dl class="grid grid-cols-[auto_1fr] gap-x-3 gap-y-0.5">
       <template v-for="[name, value] in fields" :key="name">
         <dt class="text-t2">{{ name }}</dt>

@@ -53,6 +53,7 @@ const renaming = ref<string | null>(null);
 const draft = ref('');
 /** Room for the columns that matter less. */
 const room = useWindowRoom();
+const narrow = computed(() => room.value < 1000);
 const medium = computed(() => room.value >= 1100);
 const wide = computed(() => room.value >= 1360);
 
@@ -105,10 +106,10 @@ function move(event: KeyboardEvent, by: 1 | -1): void {
           <th scope="col">Protocol</th>
           <th scope="col">Status</th>
           <th scope="col">Started</th>
-          <th scope="col" class="text-right">Duration</th>
+          <th v-if="!narrow" scope="col" class="text-right">Duration</th>
           <th v-if="medium" scope="col" class="text-right">Nodes</th>
           <th v-if="wide" scope="col">Profile</th>
-          <th scope="col" class="text-right">Events</th>
+          <th v-if="medium" scope="col" class="text-right">Events</th>
           <th v-if="medium" scope="col" class="text-right">Elections</th>
           <th v-if="wide" scope="col" class="text-right">Size</th>
           <th scope="col"><span class="sr-only">More</span></th>
@@ -180,7 +181,9 @@ function move(event: KeyboardEvent, by: 1 | -1): void {
           <template v-if="summary.status === 'refused'">
             <td></td>
             <td class="text-fault">{{ STATUS[summary.status].text }}</td>
-            <td :colspan="3 + (medium ? 2 : 0) + (wide ? 2 : 0)" class="py-1 text-t2">{{ summary.error }}</td>
+            <td :colspan="(narrow ? 1 : 2) + (medium ? 3 : 0) + (wide ? 2 : 0)" class="py-1 text-t2">
+              {{ summary.error }}
+            </td>
           </template>
           <template v-else>
             <td class="whitespace-nowrap">{{ protocolName(summary.protocol) }}</td>
@@ -195,10 +198,10 @@ function move(event: KeyboardEvent, by: 1 | -1): void {
               >
             </td>
             <td class="mono whitespace-nowrap text-t2">{{ wallClock(summary.startedAt) }}</td>
-            <td class="mono text-right whitespace-nowrap">{{ span(summary.durationNs) }}</td>
+            <td v-if="!narrow" class="mono text-right whitespace-nowrap">{{ span(summary.durationNs) }}</td>
             <td v-if="medium" class="mono text-right">{{ summary.nodes }}</td>
             <td v-if="wide" class="whitespace-nowrap text-t2">{{ summary.profile }}</td>
-            <td class="mono text-right">{{ count(summary.events) }}</td>
+            <td v-if="medium" class="mono text-right">{{ count(summary.events) }}</td>
             <td v-if="medium" class="mono text-right">
               {{ nobodyLeads(summary.protocol) ? '–' : count(summary.elections) }}
             </td>

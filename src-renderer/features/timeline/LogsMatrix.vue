@@ -158,7 +158,7 @@ onUnmounted(dispose);
               v-for="(index, at) in indexes"
               :key="at"
               scope="col"
-              :style="{ width: `${cellPx - 2}px`, minWidth: `${cellPx - 2}px` }"
+              :style="{ width: `${(cellPx - 2) / 16}rem`, minWidth: `${(cellPx - 2) / 16}rem` }"
               class="mono h-6 p-0 text-left align-bottom font-normal whitespace-nowrap text-t3"
             >
               <span class="block w-0" :class="at % 3 === 0 ? '' : 'sr-only'">{{ grouped(index) }}</span>

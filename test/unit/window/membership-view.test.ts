@@ -151,6 +151,13 @@ describe('a node', () => {
     expect(nodeDetail(node('n5', { role: 'pre-candidate', votes: ['n5'] }), 0, 0)).toBe('1 promise');
   });
 
+  it('says whose log is which where it refused a vote', () => {
+    const facts = new Map(nodeFacts(node('n2', { error: 'log 11@3 behind 9@6' }), 0, false));
+    expect(facts.get('refused a vote')).toBe(
+      "the candidate's log ended with entry 11 of term 3, its own with entry 9 of term 6",
+    );
+  });
+
   it('tells its log, its snapshot and its lease in the inspector', () => {
     const facts = new Map(
       nodeFacts(

@@ -6,6 +6,8 @@ import type { Point, Size } from './layout.ts';
 
 /** How far the ground reaches beyond the boxes; rem. */
 const ROOM_REM = 0.75;
+/** A gap around each ground keeps it apart from one that it touches; rem. */
+const GAP_REM = 0.375;
 
 /** Corners of the box around a centre. */
 function cornersOf({ x, y }: Point, { width, height }: Size): Point[] {
@@ -80,15 +82,19 @@ export function drawSides(
   { colour, rem }: Tokens,
 ): void {
   context.lineJoin = 'round';
-  context.lineWidth = 2 * ROOM_REM * rem;
   // Between the ground of the view and its lines: seen in both themes, and quieter than any link.
   const ground = formatColour(mix(parseColour(colour.line) ?? GREY, parseColour(colour.s0) ?? GREY, 0.5));
   context.fillStyle = ground;
-  context.strokeStyle = ground;
-  for (const shape of grounds) {
+  // The larger first, which can spare the gap.
+  for (const shape of grounds.toSorted((a, b) => b.length - a.length)) {
     context.beginPath();
     for (const { x, y } of shape) context.lineTo(x, y);
     context.closePath();
+    context.strokeStyle = colour.s0;
+    context.lineWidth = 2 * (ROOM_REM + GAP_REM) * rem;
+    context.stroke();
+    context.strokeStyle = ground;
+    context.lineWidth = 2 * ROOM_REM * rem;
     context.fill();
     context.stroke();
   }

@@ -36,7 +36,9 @@ export function drawStrip(context: CanvasRenderingContext2D, scene: StripScene, 
   const track = size.height / 2;
   const pad = 0.25 * rem;
   const labels = scene.bands.length > 0 ? 0.875 * rem : 0;
-  drawLine(context, buckets, x, perSecond, { top: pad + labels, bottom: track - pad }, tokens.curve(1));
+  // By its root, or the burst after an outage would make the usual rate look like none.
+  const height = (bucket: OperationBucket): number => Math.sqrt(perSecond(bucket));
+  drawLine(context, buckets, x, height, { top: pad + labels, bottom: track - pad }, tokens.curve(1));
   drawLine(
     context,
     buckets,
@@ -97,7 +99,7 @@ function drawBands(
     // Faults that begin under this label get none of their own.
     const endsAt = band.left + context.measureText(band.label).width + rem;
     const others = seen.filter(({ left }) => left >= band.left && left < endsAt).length - 1;
-    const label = others > 0 ? `${band.label} +${others}` : band.label;
+    const label = others > 0 ? `${band.label}, and ${others} more` : band.label;
     context.fillText(label, band.left + 0.25 * rem, 0.125 * rem);
     labelFrom = band.left + context.measureText(label).width + rem;
   }
