@@ -41,7 +41,7 @@ inWindow('desktop', 'forking a run', (open) => {
     const dead = label.startsWith('n1') ? '2' : '1';
     await page.keyboard.press(dead);
     await page.keyboard.press('K');
-    const killed = page.getByRole('button', { name: new RegExp(`^n${dead} .*killed`) });
+    const killed = page.locator(`button[data-node="n${dead}"][data-status="killed"]`);
     await killed.waitFor({ timeout: WAIT_MS });
     const first = new URL(page.url()).searchParams.get('run');
     await page.keyboard.press('Shift+B');

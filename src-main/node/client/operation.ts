@@ -109,7 +109,7 @@ export function invokePayload(
   waitedNs?: Nanoseconds,
 ): EventPayload {
   const client = clientOf(operation);
-  // The call of every workload is spared the spreads.
+  // A put of a client without a pause is spared the spreads.
   if (call.call === 'put' && waitedNs === undefined)
     return { kind: 'invoke', operation, client, call: 'put', key: call.key, value: call.value };
   const waited = waitedNs === undefined ? undefined : { waitedNs };
