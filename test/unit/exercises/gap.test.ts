@@ -1,0 +1,25 @@
+import { expect, it } from 'vitest';
+import { playOf } from '../../../src-main/exercises/exercise-scenario.ts';
+import { Grader } from '../../../src-main/exercises/grader.ts';
+import { beginningOf } from '../../../src-main/scenarios/beginning.ts';
+import { StagedRun } from '../../../src-main/scenarios/staged-run.ts';
+import { anExercise, objective } from './an-exercise.ts';
+
+it('An attempt that solves an exercise is no pass where its recording has a gap', async () => {
+  const exercise = anExercise(objective('did: kill', 'when: leader elected'));
+  const scenario = playOf(exercise, 'test', [{ kill: 'leader' }, { wait: 'leader elected' }]);
+  const { options } = beginningOf(scenario);
+  const [whole, torn] = [new Grader(exercise), new Grader(exercise)];
+  const gap = { kind: 'gap', of: 'n1', ofIncarnation: 1, fromSeq: 7, toSeq: 9 } as const;
+  await new StagedRun({ scenario, options, nodes: ['n1', 'n2', 'n3'], seed: 1 }, (event) => {
+    whole.take(event);
+    torn.take(event);
+    if (event.kind === 'process-exited')
+      torn.take({ ...gap, source: 'recorder', incarnation: 1, seq: 1, step: 0, atNs: event.atNs });
+  }).perform();
+  expect(whole.graded.solved).toBe(true);
+  expect(torn.graded).toMatchObject({
+    solved: false,
+    objectives: [{ verdict: 'not-yet', reason: 'Part of the recording is missing, so nobody can tell.' }],
+  });
+});
