@@ -61,7 +61,7 @@ const stages: readonly Stage[] = [
     name: 'lint',
     commands: [
       [bin('eslint'), '.', '--max-warnings', '0'],
-      [bin('prettier'), '--check', '--log-level', 'warn', '.'],
+      [bin('oxfmt'), '--check'],
     ],
     beside: true,
   },

@@ -32,7 +32,8 @@ export interface CourseShown {
 
 /** Put on record by the person who does an exercise. */
 export type ExerciseNote =
-  Extract<Note, { kind: 'answer' | 'hint' | 'stuck' }> | { kind: 'point'; event: string };
+  | Extract<Note, { kind: 'answer' | 'hint' | 'stuck' }>
+  | { kind: 'point'; event: string };
 
 /** An exercise as its panel shows it, and how far the attempt has come. */
 export interface ExerciseAttempt extends ExerciseSummary {

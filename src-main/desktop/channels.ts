@@ -28,7 +28,8 @@ export const channels = {
  * would be copied property by property from the preload script's world into the page's, which is much dearer than reading its text.
  */
 export type Reply =
-  { readonly ok: true; readonly json: string } | { readonly ok: false; readonly error: string };
+  | { readonly ok: true; readonly json: string }
+  | { readonly ok: false; readonly error: string };
 
 export interface SnapshotMessage {
   readonly subscription: number;

@@ -126,7 +126,8 @@ export type ToWriter =
       /** The run that the file must hold. */
       runId: string;
     } & (
-      { kind: 'bookmark'; change: BookmarkChange } | { kind: 'findings'; findings: readonly NewFinding[] }
+      | { kind: 'bookmark'; change: BookmarkChange }
+      | { kind: 'findings'; findings: readonly NewFinding[] }
     ))
   /** A trace from elsewhere, of an earlier version, is brought to this one where it lies. */
   | { kind: 'migrate'; traceFile: string };

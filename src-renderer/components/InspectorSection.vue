@@ -14,10 +14,7 @@ defineProps<{
   >
     <div v-if="title" class="mb-1.5 flex items-center justify-between gap-2">
       <h2 class="heading">
-        {{ title
-        }}<template v-if="at">
-          at <span class="normal-case">{{ at }}</span></template
-        >
+        {{ title }}<template v-if="at"> at <span class="normal-case">{{ at }}</span></template>
       </h2>
       <slot name="aside" />
     </div>

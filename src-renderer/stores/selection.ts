@@ -4,7 +4,14 @@ import type { LinkName } from '../../src-main/api/index.ts';
 import { useRunStore } from './run.ts';
 
 export type SelectionKind =
-  'node' | 'link' | 'event' | 'message' | 'election' | 'ballot' | 'fault' | 'operation';
+  | 'node'
+  | 'link'
+  | 'event'
+  | 'message'
+  | 'election'
+  | 'ballot'
+  | 'fault'
+  | 'operation';
 export interface SelectedItem {
   kind: SelectionKind;
   /** A node id, directed links (`n1>n2,n2>n1`), an event or message id, the number of an election or of a ballot, a fault id, an operation id. */

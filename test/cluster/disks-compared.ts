@@ -7,7 +7,8 @@ export function logsOf(folders: readonly string[]): string[] {
     const database = new Database(path.join(folder, 'log.db'));
     try {
       const last = database.prepare('SELECT key, value FROM log ORDER BY key DESC LIMIT 1').get() as
-        { key: number; value: string } | undefined;
+        | { key: number; value: string }
+        | undefined;
       if (last === undefined) {
         const mark = database.prepare('SELECT value FROM snapshot WHERE key = 0').pluck().get() as string;
         const { index, hash } = JSON.parse(mark) as { index: number; hash: number };

@@ -1,11 +1,11 @@
 /** `npm run schema:rewrite`: writes the JSON Schemas of files that people write anew, from the very schemas that read them. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { format, resolveConfig } from 'prettier';
 import { claimJsonSchema } from '../../src-main/experiments/claims/json-schema.ts';
 import { scenarioJsonSchema } from '../../src-main/scenarios/language/json-schema.ts';
 import { exerciseJsonSchema, packJsonSchema } from '../../src-main/exercises/json-schema.ts';
 import { experimentJsonSchema } from '../../src-main/experiments/trials/json-schema.ts';
+import { formatted } from './formatted.ts';
 
 const SCHEMAS = {
   scenario: scenarioJsonSchema,
@@ -21,10 +21,8 @@ function fileOf(name: SchemaName): string {
 }
 
 /** As the file should read. */
-export async function schemaText(name: SchemaName): Promise<string> {
-  const file = fileOf(name);
-  const options = (await resolveConfig(file)) ?? {};
-  return format(JSON.stringify(SCHEMAS[name](), null, 2), { ...options, filepath: file });
+export function schemaText(name: SchemaName): Promise<string> {
+  return formatted(fileOf(name), JSON.stringify(SCHEMAS[name](), null, 2));
 }
 
 export function schemaInFile(name: SchemaName): string {

@@ -71,7 +71,8 @@ export const vault: Program = {
     const keys = await until('the vault is made', async () => {
       const body = { secret_shares: 1, secret_threshold: 1 };
       return (await asked(first, '/v1/sys/init', { method: 'PUT', body, msMax: WORK_MS_MAX })) as
-        Opened | undefined;
+        | Opened
+        | undefined;
     });
     for (const member of all) opened.set(member, keys);
     for (const member of all) await unseal(member);

@@ -280,7 +280,8 @@ export class SimulatedCluster implements StagedCluster {
       .map((node) => {
         const { rows, store } = node.contents;
         const mark = rows.find(({ space }) => space === 'snapshot')?.value as
-          { readonly index: number; readonly start: LogContents['start'] } | undefined;
+          | { readonly index: number; readonly start: LogContents['start'] }
+          | undefined;
         const log = rows
           .filter(({ space }) => space === 'log')
           .map(({ key: index, value }) => ({ index, value: value as LogContents['rows'][number]['value'] }));

@@ -163,7 +163,8 @@ export class ResultsFile {
   /** How many trials of each point the figures are made of; null while some are missing. */
   get counted(): (number | null)[] {
     return this.#database.prepare('SELECT trials FROM point ORDER BY point').pluck().all() as (
-      number | null
+      | number
+      | null
     )[];
   }
 

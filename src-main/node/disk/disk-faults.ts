@@ -36,7 +36,8 @@ export class InjectedDiskFaults implements DiskFaults {
   set(faults: readonly ActingFault[]): void {
     const of = <T extends DiskFault['type']>(type: T) =>
       faults.find(({ fault }) => fault.type === type)?.fault as
-        Extract<DiskFault, { readonly type: T }> | undefined;
+        | Extract<DiskFault, { readonly type: T }>
+        | undefined;
     this.lying = of('lying-disk') !== undefined;
     this.bytesLeft = of('full-disk')?.bytesLeft;
     this.#countdowns = faults.flatMap(({ id, fault }) => {

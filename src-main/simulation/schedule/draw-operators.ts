@@ -5,7 +5,14 @@ import { duration, drawNode, faultAt, type FaultSetting } from './draw-faults.ts
 import type { Action, Change, PlannedCommand } from './schedule.ts';
 
 type Form =
-  'learner-then-voter' | 'voter' | 'shrink' | 'demote' | 'replace' | 'replace-leader' | 'swap' | 'wrong';
+  | 'learner-then-voter'
+  | 'voter'
+  | 'shrink'
+  | 'demote'
+  | 'replace'
+  | 'replace-leader'
+  | 'swap'
+  | 'wrong';
 
 type Transition = 'auto' | 'simple' | 'joint' | 'joint-explicit';
 

@@ -312,7 +312,12 @@ type RunEvent =
     };
 
 export type EventPayload =
-  RecordedTransition | ProcessEvent | OperatorEvent | NodeEvent | OperationEvent | RunEvent;
+  | RecordedTransition
+  | ProcessEvent
+  | OperatorEvent
+  | NodeEvent
+  | OperationEvent
+  | RunEvent;
 export type EventKind = EventPayload['kind'];
 /** `via` is absent where the source spoke for itself. */
 export type TraceEvent = EventHead & EventPayload & { readonly via?: Via };

@@ -12,7 +12,11 @@ const STATUS_AFTER_EXIT: Record<ExitReason, NodeStatus> = {
 };
 
 type ProcessKind =
-  'process-spawned' | 'process-ready' | 'process-exited' | 'process-paused' | 'process-resumed';
+  | 'process-spawned'
+  | 'process-ready'
+  | 'process-exited'
+  | 'process-paused'
+  | 'process-resumed';
 
 /** A dead node keeps the term, vote and log it was last seen with; its status says that it is dead. */
 export function reduceProcess(node: NodeState, event: Extract<TraceEvent, { kind: ProcessKind }>): void {

@@ -136,7 +136,8 @@ export function readKeyframe(
       ORDER BY at_ns DESC, source DESC, incarnation DESC, seq DESC LIMIT 1`,
     )
     .get(atNs) as
-    { at_ns: number; source: string; incarnation: number; seq: number; state: string } | undefined;
+    | { at_ns: number; source: string; incarnation: number; seq: number; state: string }
+    | undefined;
   if (row === undefined) return undefined;
   const { at_ns, source, incarnation, seq } = row;
   return { atNs: at_ns, source, incarnation, seq, state: revive(JSON.parse(row.state) as ClusterState) };

@@ -96,7 +96,8 @@ export function takeOver(database: SqliteDatabase, file: string, runId?: string)
       'SELECT run_id, status, recorder_pid, recorder_token, recorder_seq, duration_ns, events, messages, operations, gaps FROM run',
     )
     .get() as
-    (StoredRun & { run_id: string; recorder_pid: number | null; recorder_token: string | null }) | undefined;
+    | (StoredRun & { run_id: string; recorder_pid: number | null; recorder_token: string | null })
+    | undefined;
   if (row === undefined) throw new Error(`${file} is a trace without a run; remove it.`);
   if (runId !== undefined && row.run_id !== runId) {
     throw new Error(`${file} holds another run (${row.run_id}); choose another name for the recording.`);

@@ -72,7 +72,8 @@ const rows = computed(() => store.claims.map((claim) => ({ claim, figure: leadin
             <td :class="CLAIM_VERDICTS[claim.verdict].tone">
               <span class="mr-1 inline-block w-3 text-center font-semibold" aria-hidden="true">{{
                 CLAIM_VERDICTS[claim.verdict].sign
-              }}</span>{{ verdictWords(claim) }}
+              }}</span
+              >{{ verdictWords(claim) }}
             </td>
           </tr>
         </tbody>

@@ -30,9 +30,7 @@ const waiting = computed(() => {
     data-testid="frozen"
   >
     <Snowflake class="size-4 text-fault" :stroke-width="1.5" aria-hidden="true" />
-    <span
-      ><strong class="font-semibold">{{ why }}</strong> {{ waiting }}</span
-    >
+    <span><strong class="font-semibold">{{ why }}</strong> {{ waiting }}</span>
     <CommandButton v-if="finding" command="go.checks" hide-key class="!min-h-6">What was found</CommandButton>
     <CommandButton command="held.step" class="!min-h-6">Step</CommandButton>
     <CommandButton command="held.freeze" class="!min-h-6">Go on</CommandButton>

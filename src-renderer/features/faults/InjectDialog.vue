@@ -106,9 +106,7 @@ function setNode(node: string): void {
         <ListboxGroup v-for="group in groups" :key="group.name" class="mb-1">
           <ListboxGroupLabel class="heading px-2 pt-1">{{ group.name }}</ListboxGroupLabel>
           <ListboxItem v-for="one in group.entries" :key="one.type" :value="one.type" class="menu-item">
-            <span class="min-w-0 truncate"
-              >{{ one.title }} <span class="text-t2">{{ one.does }}</span></span
-            >
+            <span class="min-w-0 truncate">{{ one.title }} <span class="text-t2">{{ one.does }}</span></span>
             <kbd v-if="keyOf(one)" class="key shrink-0">{{ keyOf(one) }}</kbd>
           </ListboxItem>
         </ListboxGroup>

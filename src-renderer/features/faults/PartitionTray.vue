@@ -43,9 +43,7 @@ const ZONE = 'grid min-w-24 flex-1 place-items-center rounded border border-dash
         :class="[ZONE, isOver(group) ? 'border-accent bg-s3' : 'border-t3']"
         :data-zone="group.find((node) => node !== faults.dragged?.node) ?? group[0]"
       >
-        <span
-          ><span class="text-t2">with </span><span class="mono">{{ group.join(' ') }}</span></span
-        >
+        <span><span class="text-t2">with </span><span class="mono">{{ group.join(' ') }}</span></span>
       </div>
       <div
         v-if="!alone"

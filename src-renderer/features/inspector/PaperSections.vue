@@ -17,7 +17,6 @@ const places = computed(() => {
 
 <template>
   <template v-for="place in places" :key="place"
-    ><span class="whitespace-nowrap text-t2">{{ place }}</span
-    >{{ ' ' }}</template
+    ><span class="whitespace-nowrap text-t2">{{ place }}</span>{{ ' ' }}</template
   >
 </template>

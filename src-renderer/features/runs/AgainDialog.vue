@@ -80,9 +80,8 @@ const status = computed(() => {
         </p>
         <template v-else-if="again.plan">
           <p>
-            {{ counted(again.plan.nodes, 'node') }}, seed <span class="mono">{{ again.plan.seed }}</span>{{
-              again.plan.simulated ? ', simulated to its end at once' : ''
-            }}.
+            {{ counted(again.plan.nodes, 'node') }}, seed <span class="mono">{{ again.plan.seed }}</span
+            >{{ again.plan.simulated ? ', simulated to its end at once' : '' }}.
           </p>
           <p v-for="note in again.plan.notes" :key="note" class="text-t2 wrap-anywhere">{{ note }}</p>
         </template>

@@ -1,4 +1,4 @@
-/** Tables of Markdown; `prettier` lines up their columns. */
+/** Tables of Markdown; the formatter lines up their columns. */
 
 export type Cell = string | number;
 

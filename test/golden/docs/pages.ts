@@ -4,7 +4,7 @@
  */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { format, resolveConfig } from 'prettier';
+import { formatted } from '../formatted.ts';
 import { TABLES } from './tables.ts';
 
 const FOLDER = path.resolve(import.meta.dirname, '../../../resources/docs');
@@ -24,7 +24,7 @@ export async function pageText(name: string): Promise<string> {
     if (make === undefined) throw new Error(`${name}: there is no generated table "${table}".`);
     return `${begin}\n${make()}\n\n${end}`;
   });
-  return format(text, { ...(await resolveConfig(file)), filepath: file });
+  return formatted(file, text);
 }
 
 /** Words that somebody wrote: all but the generated parts. */

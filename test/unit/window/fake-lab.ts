@@ -150,7 +150,8 @@ export class FakeLab implements WindowBridge {
   readonly #queries = new Map<QueryName, Answer>();
   readonly #live = new Map<string, (snapshot: LiveSnapshot) => void>();
   #check:
-    { onSnapshot(snapshot: CheckSnapshot): void; onEnd?: ((reason: string) => void) | undefined } | undefined;
+    | { onSnapshot(snapshot: CheckSnapshot): void; onEnd?: ((reason: string) => void) | undefined }
+    | undefined;
   #connectionListener: ((state: ConnectionState) => void) | undefined;
   #runs: RunSummary[] = [];
   #onRuns: ((snapshot: { runs: RunSummary[] }) => void) | undefined;
