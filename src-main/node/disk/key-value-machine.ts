@@ -54,7 +54,7 @@ export class KeyValueMachine implements Machine {
     this.#failpoints = failpoints;
     mkdirSync(folder, { recursive: true });
     this.#store = new KeyValueStore(sessions);
-    this.#snapshots = new SnapshotFolder(folder, reliedOn);
+    this.#snapshots = new SnapshotFolder(folder, reliedOn, () => this.applied);
     const snapshot = reliedOn();
     // Needed for a follower some day, if not now: better to know at once.
     const image = snapshot === 0 ? undefined : this.#snapshots.read(snapshot);

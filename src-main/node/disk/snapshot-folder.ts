@@ -16,19 +16,27 @@ const imagesKept = 2;
 const snapshotRemedy =
   "The node was stopped, because entries that its log has let go of stand only there. Restore the node's folder from a copy made while it was stopped, or start the node with an empty folder and a new storage id, remove it from the cluster and add it again as a learner.";
 
-/** The images of a node's state: `snapshot-<index>.bin` in its folder, the newest and the one before, and whichever the log relies on. */
+/**
+ * The images of a node's state: `snapshot-<index>.bin` in its folder. It keeps the newest and the one before, whichever the log relies on, and
+ * those that are ahead of the state: they came from a leader and wait to be restored, and a slow link can bring several at once.
+ */
 export class SnapshotFolder {
   readonly #folder: string;
   readonly #reliedOn: () => LogIndex;
+  readonly #applied: () => LogIndex;
   /** Ascending. */
   readonly #indexes: LogIndex[] = [];
   /** Snapshots whose whole image was found or made sound by this process. */
   readonly #sound = new Set<LogIndex>();
 
-  /** @param reliedOn the entry of the snapshot that the log relies on; 0 without one */
-  constructor(folder: string, reliedOn: () => LogIndex) {
+  /**
+   * @param reliedOn the entry of the snapshot that the log relies on; 0 without one
+   * @param applied the entry up to which the state has come
+   */
+  constructor(folder: string, reliedOn: () => LogIndex, applied: () => LogIndex) {
     this.#folder = folder;
     this.#reliedOn = reliedOn;
+    this.#applied = applied;
     mkdirSync(folder, { recursive: true });
     for (const file of readdirSync(folder)) {
       const index = Number(namePattern.exec(file)?.[1] ?? NaN);
@@ -97,7 +105,7 @@ export class SnapshotFolder {
     const reliedOn = this.#reliedOn();
     const old = this.#indexes
       .slice(0, Math.max(0, length - imagesKept))
-      .filter((index) => index !== reliedOn);
+      .filter((index) => index !== reliedOn && index <= this.#applied());
     for (const index of old) {
       rmSync(this.#fileOf(index), { force: true });
       this.#indexes.splice(this.#indexes.indexOf(index), 1);

@@ -61,7 +61,8 @@ function writeStates(nodes: readonly NodeAtMoment[], folder: string, sessions: b
 }
 
 function keepSnapshot(folder: string, index: LogIndex, store: KeyValueStore): void {
-  new SnapshotFolder(folder, () => index).keep(index, [store.image()]);
+  const itsOwn = (): LogIndex => index;
+  new SnapshotFolder(folder, itsOwn, itsOwn).keep(index, [store.image()]);
 }
 
 function writeState(folder: string, { applied, pairs, sessions }: KeyValueStore): void {

@@ -341,6 +341,28 @@ describe('Snapshots on disk', () => {
     machine.close();
   });
 
+  it('from a leader stay until they are restored, however many come before that', () => {
+    const leader = open(folderOf());
+    const folder = folderOf();
+    const follower = open(folder);
+    const indexes = [1, 2, 3, 4];
+    for (const index of indexes) {
+      leader.apply(entries(index, put('a', String(index))));
+      leader.saveSnapshot(index);
+      expect(follower.keepSnapshot(index, image(leader, index, 50))).toBeUndefined();
+    }
+    for (const index of indexes) {
+      follower.restoreSnapshot(index);
+      expect(follower.read(get('a'))).toMatchObject({ value: String(index) });
+    }
+    follower.apply(entries(5, put('a', '5')));
+    follower.saveSnapshot(5);
+    const kept = readdirSync(folder).filter((name) => name.startsWith('snapshot'));
+    expect(kept.sort()).toEqual(['snapshot-4.bin', 'snapshot-5.bin']);
+    leader.close();
+    follower.close();
+  });
+
   it('that a crash left unfinished are removed at the next start', () => {
     const { folder, file } = withSnapshot();
     writeFileSync(`${file}.unfinished`, 'half of it');
