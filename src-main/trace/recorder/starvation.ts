@@ -1,7 +1,8 @@
 import type { Milliseconds } from '../../consensus/replica.ts';
 
-/** Over how much time it is looked at, and how small a share is too small to keep up with anything. */
-const WANTED_MS_MIN = 1_000;
+/** Longer than a cluster takes to start on a small machine: that leaves nothing over either, and passes. */
+const WANTED_MS_MIN = 10_000;
+/** A smaller share is too small to keep up with anything. */
 const SHARE_MIN = 0.05;
 
 /**

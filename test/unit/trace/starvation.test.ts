@@ -26,7 +26,7 @@ class FakeProcess {
 describe('a process of low priority', () => {
   it('is not starved while it has a part of the time that it wants', () => {
     const some = new FakeProcess();
-    for (let round = 0; round < 100; round++) expect(some.works(100, 8)).toBe(false);
+    for (let round = 0; round < 100; round++) expect(some.works(1_000, 80)).toBe(false);
   });
 
   it('is not starved by resting', () => {
@@ -39,16 +39,22 @@ describe('a process of low priority', () => {
 
   it('is starved when others leave it next to nothing, at work or when it wants to begin', () => {
     const atWork = new FakeProcess();
-    expect(atWork.works(900, 1)).toBe(false);
-    expect(atWork.works(900, 1)).toBe(true);
+    expect(atWork.works(9_000, 10)).toBe(false);
+    expect(atWork.works(9_000, 10)).toBe(true);
     const beginning = new FakeProcess();
-    beginning.rests(40, 2_000);
+    beginning.rests(40, 20_000);
     expect(beginning.works(0, 0.1)).toBe(true);
+  });
+
+  it('is not starved by the start of a cluster, which takes all processors for some seconds', () => {
+    const first = new FakeProcess();
+    expect(first.works(3_000, 1)).toBe(false);
+    for (let round = 0; round < 100; round++) expect(first.works(1_000, 100)).toBe(false);
   });
 
   it('is looked at anew after each judgement', () => {
     const once = new FakeProcess();
-    expect(once.works(2_000, 1)).toBe(true);
-    expect(once.works(2_000, 1_500)).toBe(false);
+    expect(once.works(20_000, 10)).toBe(true);
+    expect(once.works(20_000, 15_000)).toBe(false);
   });
 });
