@@ -53,6 +53,8 @@ export class Child<In extends { kind: string }, Out extends { kind: string }> {
         ...process.env,
         ELECTRON_RUN_AS_NODE: '1',
         NODE_OPTIONS: '',
+        // No child speaks TLS, and some versions of Node read these certificates at every start.
+        NODE_EXTRA_CA_CERTS: undefined,
       },
     });
     // Perhaps nobody waits for its start any more.

@@ -1,4 +1,5 @@
 /** A process that the lab has forked, from within: it speaks to the lab and never outlives it. */
+import module from 'node:module';
 import { reasonOf } from './reason.ts';
 
 export interface ToLab<Message> {
@@ -16,6 +17,8 @@ export interface ToLab<Message> {
 export function forkedByLab<Message extends { readonly kind: string }>(
   gone: () => void = () => undefined,
 ): ToLab<Message> {
+  // Node keeps what it has compiled only when a process exits, and readers are always killed. Electron 33 has no such cache.
+  module.flushCompileCache?.();
   const say: ToLab<Message>['say'] = (message, then) => {
     if (process.connected && process.send !== undefined) process.send(message, () => then?.());
     else then?.();

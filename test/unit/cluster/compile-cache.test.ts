@@ -1,0 +1,26 @@
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { ReaderProcess } from '../../../src-main/cluster/reader-process.ts';
+import { Reaper } from '../../../src-main/cluster/reaper.ts';
+import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
+import { plainSchedule } from '../simulation/plain-schedule.ts';
+import { sampleHeader } from '../trace/sample-run.ts';
+
+it('A reader keeps what it has compiled, though it is killed and never exits', async () => {
+  const folder = mkdtempSync(path.join(tmpdir(), 'compiled-'));
+  const reaper = new Reaper();
+  vi.stubEnv('NODE_COMPILE_CACHE', folder);
+  onTestFinished(() => {
+    vi.unstubAllEnvs();
+    reaper.close();
+    rmSync(folder, { recursive: true, force: true });
+  });
+  const trace = path.join(folder, 'run.qlab');
+  await writeSimulatedTrace(plainSchedule({ untilMs: 100 }), trace, sampleHeader());
+  const reader = await ReaderProcess.open(trace, reaper);
+  const kept = readdirSync(folder, { recursive: true });
+  reader.close();
+  expect(kept.length).toBeGreaterThan(20);
+});
