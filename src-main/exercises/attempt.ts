@@ -67,12 +67,16 @@ export class Attempt {
   constructor({ offers }: Pick<Exercise, 'offers'>) {
     this.#offers = offers;
     const latest = (): Seen => this.#seen;
+    const happened = this.#happened;
     this.#conditions = new Conditions(
       {
         get latest() {
           return latest();
         },
-        eventsSince: (position) => this.#happened.slice(position),
+        get position() {
+          return happened.length;
+        },
+        eventsSince: (position) => happened.slice(position),
       },
       { now: (target) => this.#nodes(target) },
       { areOver: () => this.state.faults.length === 0 },

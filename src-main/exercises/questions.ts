@@ -6,6 +6,7 @@ import type { Exercise } from './exercise.ts';
 import type { GradedQuestion } from './model/graded.ts';
 
 type Question = Exercise['questions'][number];
+type Choice = Question['choices'][number];
 
 export class Questions {
   readonly #asked: readonly Question[];
@@ -13,7 +14,7 @@ export class Questions {
   readonly #answers = new Map<string, number[]>();
   readonly #truths = new Map<string, number>();
   /** Since when what a choice says is so without a break. */
-  readonly #heldNs = new Map<string, Nanoseconds>();
+  readonly #heldNs = new Map<Choice, Nanoseconds>();
   readonly #isMet: (objective: string) => boolean;
 
   /** @param isMet of an objective, after which a question may be asked */
@@ -35,12 +36,12 @@ export class Questions {
   look(attempt: Attempt, since: Since, atNs: Nanoseconds): void {
     for (const { id, choices } of this.#asked) {
       if (this.#truths.has(id)) continue;
-      for (const [place, { when, while: meanwhile }] of choices.entries()) {
-        const key = keyOf(id, place);
+      for (const choice of choices) {
+        const { when, while: meanwhile } = choice;
         const isSo =
           attempt.holds(when, since) && (meanwhile === undefined || attempt.holds(meanwhile, since));
-        if (!isSo) this.#heldNs.delete(key);
-        else if (!this.#heldNs.has(key)) this.#heldNs.set(key, atNs);
+        if (!isSo) this.#heldNs.delete(choice);
+        else if (!this.#heldNs.has(choice)) this.#heldNs.set(choice, atNs);
       }
     }
     this.passTo(atNs);
@@ -48,11 +49,12 @@ export class Questions {
 
   /** What was so for long enough by now has come about. */
   passTo(atNs: Nanoseconds): void {
+    if (this.#heldNs.size === 0) return;
     for (const { id, choices } of this.#asked) {
       if (this.#truths.has(id)) continue;
       let firstNs = Infinity;
-      for (const [place, { for: forMs = 0 }] of choices.entries()) {
-        const soNs = (this.#heldNs.get(keyOf(id, place)) ?? Infinity) + forMs * 1e6;
+      for (const [place, choice] of choices.entries()) {
+        const soNs = (this.#heldNs.get(choice) ?? Infinity) + (choice.for ?? 0) * 1e6;
         if (soNs > atNs || soNs >= firstNs) continue;
         firstNs = soNs;
         this.#truths.set(id, place + 1);
@@ -90,8 +92,4 @@ export class Questions {
   #answersTo({ id }: Question): readonly number[] {
     return this.#answers.get(id) ?? [];
   }
-}
-
-function keyOf(question: string, place: number): string {
-  return `${question} ${place}`;
 }

@@ -1,7 +1,7 @@
 /** Whether what a step waits for has come about, as far as the recording shows. */
 import { Refused } from '../../trace/model/refused.ts';
 import type { LogIndex, NodeId } from '../../consensus/replica.ts';
-import type { EventId, TraceEvent } from '../../trace/model/events.ts';
+import type { EventId, SourceId, TraceEvent } from '../../trace/model/events.ts';
 import { countHeld } from '../../trace/model/held.ts';
 import type { NodeState } from '../../trace/model/state.ts';
 import type { Condition } from '../language/condition.ts';
@@ -30,12 +30,26 @@ export function sinceWait(since: Since, wait: EventId, { waits = [], state }: Se
 }
 
 /** What conditions are looked up in: a run that goes on, or a trace that is read again. */
-export type Recording = Pick<Watched, 'latest' | 'eventsSince'>;
+export type Recording = Pick<Watched, 'latest' | 'position' | 'eventsSince'>;
+
+/** A condition that a single event makes true. */
+type Happening = Extract<
+  Condition,
+  { kind: 'elected' | 'configuration' | 'campaigns' | 'truncates' | 'refuses' | 'snapshot' }
+>;
+
+/** The sources of the events between two positions that show a {@link Happening}. */
+interface Happened {
+  readonly from: number;
+  to: number;
+  readonly sources: Set<SourceId>;
+}
 
 export class Conditions {
   readonly #live: Recording;
   readonly #cast: Pick<Cast, 'now'>;
   readonly #names: Pick<FaultNames, 'areOver'>;
+  readonly #happenings = new WeakMap<Happening, Happened>();
 
   constructor(live: Recording, cast: Pick<Cast, 'now'>, names: Pick<FaultNames, 'areOver'>) {
     this.#live = live;
@@ -47,31 +61,13 @@ export class Conditions {
     const { nodes, operations } = seen.state;
     switch (condition.kind) {
       case 'elected':
-        return this.#happened(since, (event) => event.kind === 'role' && event.to === 'leader');
-      case 'campaigns':
-        return this.#happened(
-          since,
-          (event) =>
-            event.kind === 'role' && /candidate$/.test(event.to) && this.#isAt(event, condition.node),
-        );
-      case 'truncates':
-        return this.#happened(
-          since,
-          (event) => event.kind === 'truncate' && this.#isAt(event, condition.node),
-        );
-      case 'refuses':
-        return this.#happened(since, (event) => event.kind === 'refuse' && this.#isAt(event, condition.node));
-      case 'snapshot':
-        return this.#happened(
-          since,
-          (event) =>
-            event.kind === 'snapshot' && event.stage === condition.stage && this.#isAt(event, condition.node),
-        );
       case 'configuration':
-        return this.#happened(
-          since,
-          (event) => event.kind === 'configuration' && event.stage === 'committed',
-        );
+        return this.#happened(condition, since, undefined);
+      case 'campaigns':
+      case 'truncates':
+      case 'refuses':
+      case 'snapshot':
+        return this.#happened(condition, since, condition.node);
       case 'operations':
         return operations.acknowledged - since.acknowledged >= condition.atLeast;
       case 'elected-by-timeout':
@@ -130,8 +126,19 @@ export class Conditions {
     }
   }
 
-  #happened(since: Since, what: (event: TraceEvent) => boolean): boolean {
-    return this.#live.eventsSince(since.position).some(what);
+  /** Each event is looked at once: a grader asks after every event of a run. Who `node` is may change, so that is asked each time. */
+  #happened(condition: Happening, { position: from }: Since, node: string | undefined): boolean {
+    let known = this.#happenings.get(condition);
+    if (known?.from !== from)
+      this.#happenings.set(condition, (known = { from, to: from, sources: new Set() }));
+    const { sources } = known;
+    const { position } = this.#live;
+    if (known.to < position) {
+      for (const event of this.#live.eventsSince(known.to))
+        if (shows(event, condition)) sources.add(event.source);
+      known.to = position;
+    }
+    return sources.size > 0 && (node === undefined || this.#ids(node).some((id) => sources.has(id)));
   }
 
   /** The last time that the winner left its place as a follower, its own timer had run out. */
@@ -146,10 +153,6 @@ export class Conditions {
         (event) => event.kind === 'role' && event.source === winner.source && /^follower$/.test(event.from),
       );
     return stood?.kind === 'role' && stood.reason.startsWith('election timeout');
-  }
-
-  #isAt(event: TraceEvent, node: string | undefined): boolean {
-    return node === undefined || this.#ids(node).includes(event.source);
   }
 
   #ids(target: string): NodeId[] {
@@ -187,6 +190,23 @@ export class Conditions {
     const { latest } = this.#live;
     if (latest === undefined) throw new Refused('Nothing has been recorded yet.');
     return latest.state;
+  }
+}
+
+function shows(event: TraceEvent, happening: Happening): boolean {
+  switch (happening.kind) {
+    case 'elected':
+      return event.kind === 'role' && event.to === 'leader';
+    case 'configuration':
+      return event.kind === 'configuration' && event.stage === 'committed';
+    case 'campaigns':
+      return event.kind === 'role' && event.to.endsWith('candidate');
+    case 'truncates':
+      return event.kind === 'truncate';
+    case 'refuses':
+      return event.kind === 'refuse';
+    case 'snapshot':
+      return event.kind === 'snapshot' && event.stage === happening.stage;
   }
 }
 

@@ -1,0 +1,67 @@
+import { describe, expect, it } from 'vitest';
+import type { Seen } from '../../../src-main/control/live-state.ts';
+import type { Condition } from '../../../src-main/scenarios/language/condition.ts';
+import { Conditions } from '../../../src-main/scenarios/performing/conditions.ts';
+import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
+import { initialState } from '../../../src-main/trace/model/reducer.ts';
+
+/** A recording in which nodes stand for election, and which counts the events that it hands out. */
+class Campaigns {
+  readonly latest: Seen = { atNs: 0, state: initialState(['n1', 'n2']), notable: [] };
+  leader = 'n1';
+  handedOut = 0;
+  readonly #events: TraceEvent[] = [];
+  readonly #conditions = new Conditions(
+    this,
+    { now: (target) => [target === 'leader' ? this.leader : target] },
+    { areOver: () => true },
+  );
+
+  get position(): number {
+    return this.#events.length;
+  }
+
+  eventsSince(position: number): TraceEvent[] {
+    this.handedOut += this.position - position;
+    return this.#events.slice(position);
+  }
+
+  stands(source: string): void {
+    const head = { source, incarnation: 1, seq: this.position + 1, atNs: 0, step: 0 };
+    this.#events.push({ ...head, kind: 'role', from: 'follower', to: 'candidate', term: 1, reason: '' });
+  }
+
+  holds(condition: Condition, position = 0): boolean {
+    return this.#conditions.holds(condition, { position, acknowledged: 0 }, this.latest);
+  }
+}
+
+describe('a condition that something has happened', () => {
+  it('looks at each event once, however often it is asked', () => {
+    const run = new Campaigns();
+    const condition: Condition = { kind: 'campaigns', node: 'n1' };
+    for (let count = 0; count < 100; count++) {
+      run.stands('n2');
+      expect(run.holds(condition)).toBe(false);
+    }
+    run.stands('n1');
+    expect(run.holds(condition)).toBe(true);
+    expect(run.handedOut).toBe(101);
+  });
+
+  it('counts only what came since the position that it is asked for', () => {
+    const run = new Campaigns();
+    const condition: Condition = { kind: 'campaigns' };
+    run.stands('n1');
+    expect([0, 1, 0].map((position) => run.holds(condition, position))).toEqual([true, false, true]);
+  });
+
+  it('goes by the node that a name means now', () => {
+    const run = new Campaigns();
+    const condition: Condition = { kind: 'campaigns', node: 'leader' };
+    run.stands('n2');
+    expect(run.holds(condition)).toBe(false);
+    run.leader = 'n2';
+    expect(run.holds(condition)).toBe(true);
+  });
+});
