@@ -17,10 +17,13 @@ setup:
     options:
       # Who is outbid tries again at once.
       backOffMs: 0
+      # Longer than an answer takes on these links.
+      heartbeatMs: 300
+      electionTimeoutMs: { min: 600, max: 1200 }
   patience: 10m
   steps:
-    # So slow that the two stay in step: what a machine adds by chance could let one of them win.
-    - delay: { on: all, by: 40ms }
+    # So slow that the two stay in step: a busy machine holds a process up for a tenth of a second, which could let one of them win.
+    - delay: { on: all, by: 160ms }
 
 logs: true
 offers:
@@ -30,21 +33,26 @@ offers:
       - { put: { key: colour, value: red, node: n1, only: true, awaited: false } }
       - { put: { key: colour, value: green, node: n2, only: true, awaited: false } }
   # After so many defeats a pause is many times as long.
-  wait: { label: Let the one who is outbid wait, during: settled, do: { options: { backOffMs: 100 } } }
+  wait: { label: Let the one who is outbid wait, during: settled, do: { options: { backOffMs: 400 } } }
 
 questions:
   - id: both
     ask: This cluster runs Paxos without a leader, over slow links. n1 and n2 propose a value for the same place in the log at the same time. What happens?
     choices:
       - { say: 'One of them wins at once, and the other comes after it', when: both is acknowledged }
-      - { say: They outbid each other again and again, when: ballot 1501 reached }
+      - { say: They outbid each other again and again, when: ballot 501 reached }
 
 objectives:
   - id: duel
     text: Let both write at the same time. Watch the ballots rise; 7.n1 is round 7 of n1.
     moments:
       - { did: both }
-      - { when: ballot 3001 reached, while: both is open }
+      - { when: ballot 801 reached, while: both is open }
+    misses:
+      - {
+          when: both is acknowledged,
+          say: 'One of them got through, so this duel is over. Press “Begin again”.',
+        }
   - id: settled
     text: Give them a reason to wait.
     moments:
@@ -63,7 +71,7 @@ explain: |
 
 solution:
   - offer: both
-  - wait: ballot 3001 reached
+  - wait: ballot 801 reached
   - after: 1s
     offer: wait
   - wait: 2 operations acknowledged
