@@ -41,8 +41,8 @@ export function toldCommand(command: object): ToldCommand | undefined {
     case 'workload': {
       const clients = numberIn(fields, 'clients');
       if (clients === undefined) return undefined;
-      const { perSecond } = fields;
-      return { kind: 'workload', clients, ...(typeof perSecond === 'number' ? { perSecond } : {}) };
+      const perSecond = numberIn(fields, 'perSecond');
+      return { kind: 'workload', clients, ...(perSecond === undefined ? {} : { perSecond }) };
     }
     case 'stepping':
     case 'stop-at-finding':

@@ -4,6 +4,7 @@ import { runCommand } from '../../commands/registry.ts';
 import ChoiceRow from '../../components/ChoiceRow.vue';
 import { useControlStore } from '../../stores/control.ts';
 import { useDisplayedStore } from '../../stores/displayed.ts';
+import { counted } from '../../wording/figures.ts';
 import { WORKLOADS } from './workloads.ts';
 
 /** How much clients write. A workload that is none of the choices (a scenario's) is said beside them. */
@@ -19,7 +20,7 @@ const chosen = computed(() =>
 );
 const other = computed(() => {
   if (perSecond.value !== undefined) return `${perSecond.value}/s`;
-  return clients.value === 1 ? '1 client' : `${clients.value} clients`;
+  return counted(clients.value, 'client');
 });
 const reason = computed(() => (typeof control.ready === 'string' ? `Not now: ${control.ready}` : undefined));
 </script>
