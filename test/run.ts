@@ -27,7 +27,7 @@ interface Stage {
   readonly needs?: string;
   /** Its children start from the build that it needs, in half the time; without that build it runs them from the sources. */
   readonly fromBuild?: true;
-  /** It runs beside the tests and gives way to them; what it says comes when it is over. */
+  /** It runs beside all other stages and gives way to them; what it says comes when it is over. */
   readonly beside?: true;
 }
 
@@ -49,7 +49,11 @@ const vitest = (project: string): Pick<Stage, 'commands' | 'counts'> => ({
 });
 
 const stages: readonly Stage[] = [
-  { name: 'build', commands: [[process.execPath, 'src-main/desktop/launcher/build.ts']], beside: true },
+  {
+    name: 'build',
+    commands: [[process.execPath, 'src-main/desktop/launcher/build.ts', '--if-stale']],
+    beside: true,
+  },
   // What windows are tested in: on a new machine it is fetched first, and a part of it compiled.
   {
     name: 'runtime',
@@ -165,15 +169,15 @@ async function main(asked: readonly string[]): Promise<number> {
   }
   mkdirSync(results, { recursive: true });
   const running = new Map<string, Promise<Outcome>>();
-  const last: { tests?: Promise<Outcome>; beside?: Promise<Outcome> } = {};
+  let lastTests: Promise<Outcome> | undefined;
   for (const stage of stages) {
     if (asked.length > 0 && !asked.includes(stage.name)) continue;
-    const lane = stage.beside ? 'beside' : 'tests';
-    const outcome = Promise.all([running.get(neededBy(stage, running)), last[lane]]).then(([needed]) =>
+    const before = stage.beside ? undefined : lastTests;
+    const outcome = Promise.all([running.get(neededBy(stage, running)), before]).then(([needed]) =>
       runStage(stage, needed),
     );
     running.set(stage.name, outcome);
-    last[lane] = outcome;
+    if (!stage.beside) lastTests = outcome;
   }
   const outcomes = await Promise.all(running.values());
   const failedStages = outcomes

@@ -1,5 +1,5 @@
 /**
- * Builds `out/` when it is missing or older than the sources. Also `npm run build`, which builds in any case:
+ * Builds `out/` when it is missing or older than the sources. Also `npm run build`, which builds in any case unless it is told `--if-stale`:
  * `node src-main/desktop/launcher/build.ts`.
  */
 import { createHash } from 'node:crypto';
@@ -90,7 +90,9 @@ export async function build(root: string): Promise<string> {
 
 if (process.argv[1] === import.meta.filename) {
   try {
-    const warnings = await build(path.resolve(import.meta.dirname, '../../..'));
+    const root = path.resolve(import.meta.dirname, '../../..');
+    const isFresh = process.argv.includes('--if-stale') && (await isBuilt(root));
+    const warnings = isFresh ? '' : await build(root);
     if (warnings) console.error(warnings);
   } catch (error) {
     console.error(error instanceof Error ? error.message : String(error));

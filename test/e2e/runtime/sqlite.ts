@@ -16,6 +16,9 @@ const EXPERIMENTAL = [
   'NODE_API_EXPERIMENTAL_NOGC_ENV_OPT_OUT',
 ];
 
+/** These come after the recipe's own switches, whose best code takes nearly twice as long to compile; no test is timed. */
+const QUICKLY = { CFLAGS: '-O1', CXXFLAGS: '-O1 -fno-lto', LDFLAGS: '-fno-lto' };
+
 /** Node's headers: beside the Node that npm provided, else beside the one that runs this. */
 async function headersFolder(root: string): Promise<string> {
   const beside = [
@@ -52,7 +55,7 @@ export async function provideSqliteBinding(root: string, say: (line: string) => 
     await runCommand(
       process.execPath,
       [nodeGyp, 'rebuild', '--release', '--force_build=1', `--nodedir=${await headersFolder(root)}`],
-      { cwd: work, env: { ...process.env, NODE_PATH: path.join(root, 'node_modules') } },
+      { cwd: work, env: { ...process.env, ...QUICKLY, NODE_PATH: path.join(root, 'node_modules') } },
     );
     await rename(path.join(work, 'build/Release', BINDING), path.join(unfinished, BINDING));
   });
