@@ -1,9 +1,6 @@
 /** What takes longest begins first: begun last, it would keep one worker busy while the other has nothing left to do. */
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
-/** Files with real processes or windows wait half of their time: three of them keep two processors busy. */
-export const FILES_AT_ONCE = 3;
-
 /** The longest files of each project, the longest first. */
 const LONGEST = [
   'unit/exercises/shipped-exercises',
@@ -14,19 +11,22 @@ const LONGEST = [
   'cluster/planted-bugs',
   'cluster/examples-in-docs',
   'cluster/exercises',
+  'cluster/scenario-steps',
   'cluster/failpoints',
   'cluster/faults',
   'cluster/leader-crash',
   'cluster/disk-faults',
   'e2e/exercises-by-mouse',
-  'e2e/exercise',
-  'e2e/gallery',
   'e2e/follow',
   'e2e/first-run',
-  'e2e/journey',
-  'e2e/paxos',
   'e2e/fork',
+  'e2e/journey',
+  'e2e/exercise',
+  'e2e/faults-on-disks',
+  'e2e/gallery',
+  'e2e/run-again',
   'e2e/checks',
+  'e2e/paxos',
 ];
 
 const rankOf = ({ moduleId }: TestSpecification): number => {

@@ -2,7 +2,8 @@ import path from 'node:path';
 import vue from '@vitejs/plugin-vue';
 import { defineConfig } from 'vitest/config';
 import { compileCacheFolder } from '../src-main/cluster/compile-cache.ts';
-import { FILES_AT_ONCE, LongestFirst } from './longest-first.ts';
+import { FILES_AT_ONCE, windowsAtOnce } from './files-at-once.ts';
+import { LongestFirst } from './longest-first.ts';
 
 const root = path.resolve(import.meta.dirname, '..');
 /** They put something else in the place of a module, so each needs modules of its own. */
@@ -37,7 +38,7 @@ const inWindows = {
  *   Vite; `unit-mocked` does not share.
  * - `cluster`: real processes on real sockets and disks, three files at a time: they wait more than they compute, and what they assert holds on a
  *   busy machine; before them `cluster-alone`, one file at a time, which leaves lint and types the processor that they wait for;
- * - `e2e`: real windows over a finished build, three files at a time, each on a display of its own; then `e2e-live`, one file at a time;
+ * - `e2e`: real windows over a finished build, two or three files at a time, each on a display of its own; then `e2e-live`, one file at a time;
  * - `package`: what people install, installed;
  * - `bench`: how fast and how dear it is. Not part of `npm test`: figures mean little while other things run.
  */
@@ -96,7 +97,7 @@ export default defineConfig({
           name: 'e2e',
           include: ['test/e2e/**/*.test.ts'],
           exclude: [live],
-          maxWorkers: FILES_AT_ONCE,
+          maxWorkers: windowsAtOnce(),
           // Loading the driver anew costs each file half a second.
           isolate: false,
           ...inWindows,

@@ -4,7 +4,7 @@ import os from 'node:os';
 import path from 'node:path';
 import type { TestProject } from 'vitest/node';
 import { ensureBuilt } from '../../src-main/desktop/launcher/build.ts';
-import { FILES_AT_ONCE } from '../longest-first.ts';
+import { FILES_AT_ONCE } from '../files-at-once.ts';
 import { startDisplay } from './harness/display.ts';
 import type { ChromiumFound } from './harness/provided.ts';
 import { provisionRuntime } from './runtime/provision.ts';
