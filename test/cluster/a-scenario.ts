@@ -1,11 +1,11 @@
 /** Scenarios as people run them, for tests, in a folder of their own. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect } from 'vitest';
 import { isMap, parseDocument } from 'yaml';
-import { resourceFolder } from '../../src-main/runtime/resources.ts';
 import type { ScenarioResult } from '../../src-main/scenarios/judge.ts';
+import { shippedScenario } from '../../src-main/scenarios/scenario.ts';
 import { labFor } from './the-lab.ts';
 
 /** The longest takes a minute alone, and several of them on a small machine wait for each other. */
@@ -33,9 +33,8 @@ export class ScenarioFolder {
   }
 
   /** A shipped one, {@link paced}. */
-  runPaced(name: string): Promise<RanScenario> {
-    const file = path.join(resourceFolder(), 'scenarios', `${name}.yaml`);
-    return this.run(this.write(`${name}.yaml`, paced(readFileSync(file, 'utf8'))), [], name);
+  runPaced(name: string, flags: readonly string[] = []): Promise<RanScenario> {
+    return this.run(this.write(`${name}.yaml`, paced(shippedScenario(name).text)), flags, name);
   }
 
   /** As {@link runPaced}: it ends well, and all that it expects is so. */
@@ -57,15 +56,22 @@ export class ScenarioFolder {
   }
 }
 
+/** Operations a second: where steps count them, fewer would only make the run longer; where steps go by time, each is work for nothing. */
+const COUNTED_PER_SECOND = 100;
+const TIMED_PER_SECOND = 30;
+
 /**
  * A scenario whose clients pause. Those of the file may never do, and take all the processors that there are, so that scenarios would wait for each
  * other; `npm run campaign:scenarios` runs the files as they are. Clients that are to outbid each other go on without a pause.
  */
-export function paced(text: string): string {
+export function paced(
+  text: string,
+  perSecond = /operations: \d|\d operations/.test(text) ? COUNTED_PER_SECOND : TIMED_PER_SECOND,
+): string {
   if (text.includes('ballotsOutbid')) return text;
   const scenario = parseDocument(text);
   const workload = scenario.get('workload');
-  if (isMap(workload) && !workload.has('perSecond')) workload.set('perSecond', 80);
+  if (isMap(workload)) workload.set('perSecond', perSecond);
   return String(scenario);
 }
 

@@ -3,7 +3,7 @@ import { startCluster } from './a-cluster.ts';
 
 const { cluster, leader, acknowledged, folder } = await startCluster(5);
 const leading = await leader();
-cluster.setWorkload({ clients: 4, keys: 10, valueBytes: 32, readRatio: 0 });
+cluster.setWorkload({ clients: 4, perSecond: 100, keys: 10, valueBytes: 32, readRatio: 0 });
 await acknowledged(5);
 await cluster.pause(cluster.nodes.find(({ id }) => id !== leading)?.id ?? 'n1');
 const pids = [...cluster.nodes.map(({ pid }) => pid), cluster.recorderPid, cluster.loadPid];

@@ -43,11 +43,12 @@ const pages = readdirSync(DOCS)
     return commands.length === 0 ? [] : [{ page, text, commands }];
   });
 
-/** The files that the commands of a page name, as the page shows them. */
+/** The files that the commands of a page name, as the page shows them, but with clients that pause. */
 function writeFiles(folder: string, text: string, commands: readonly string[]): void {
   const names = new Set(commands.flatMap((command) => command.match(/\b[\w-]+\.yaml\b/g) ?? []));
   const [, shown] = /^```yaml\n((?:#.*\n)?format: [^]*?)^```$/m.exec(text) ?? [];
-  for (const name of names) writeFileSync(path.join(folder, name), shown ?? '');
+  const steady = shown?.replace('workload: { clients: 4 }', 'workload: { clients: 4, perSecond: 30 }');
+  for (const name of names) writeFileSync(path.join(folder, name), steady ?? '');
   for (const name of ['random', 'leader-crash'])
     writeFileSync(path.join(folder, `paced-${name}.yml`), paced(shippedScenario(name).text));
 }

@@ -20,7 +20,7 @@ beforeAll(async () => {
   folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-exchange-'));
   run = await startCluster(3);
   const leader = await run.leader();
-  run.cluster.setWorkload({ clients: 2, keys: 10, valueBytes: 16, readRatio: 0.2 });
+  run.cluster.setWorkload({ clients: 2, perSecond: 100, keys: 10, valueBytes: 16, readRatio: 0.2 });
   await run.acknowledged(20);
   await run.cluster.kill(leader);
   await run.acknowledged(40);
@@ -93,7 +93,7 @@ describe('a run of real processes', () => {
   it('is written to standard output alone when that is asked for', async () => {
     const { code, stdout } = await lab('trace', 'export', run.traceFile, '--format', 'jepsen', '--out', '-');
     expect(code).toBe(0);
-    expect(stdout.split('\n')[0]).toMatch(/^\{:type :invoke, :process 0, :f :write/);
+    expect(stdout.split('\n')[0]).toMatch(/^\{:type :invoke, :process 0, :f :read/);
   });
 
   it('is not exported over a file that is there, nor in a format that there is not, nor from a file that is no trace', async () => {

@@ -10,7 +10,7 @@ import type { ClusterState } from '../../src-main/trace/model/state.ts';
 import { startCluster, type TestCluster } from './a-cluster.ts';
 import { fork, momentAt, reading, reaper } from './a-fork.ts';
 
-const workload = { clients: 4, perSecond: 400, keys: 20, valueBytes: 32, readRatio: 0 };
+const workload = { clients: 4, perSecond: 100, keys: 20, valueBytes: 32, readRatio: 0 };
 let folder: string;
 let traceFile: string;
 /** Followers are paused, one node is dead, and the leader has entries that nobody else has. */

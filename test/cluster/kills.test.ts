@@ -106,7 +106,7 @@ describe('a recorder that is killed', () => {
       const run = await startCluster(3);
       try {
         await run.leader();
-        run.cluster.setWorkload({ clients: 4, keys: 50, valueBytes: 64, readRatio: 0 });
+        run.cluster.setWorkload({ clients: 4, perSecond: 100, keys: 50, valueBytes: 64, readRatio: 0 });
         for (let round = 0; round < rounds(3); round++) {
           await run.acknowledged((run.live.latest?.state.operations.acknowledged ?? 0) + 30);
           const pid = run.cluster.recorderPid;

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { ScenarioResult } from '../../src-main/scenarios/run-scenario.ts';
-import { complaints } from './a-scenario.ts';
+import { complaints, paced } from './a-scenario.ts';
 import { recompute, type Recomputed } from './recompute.ts';
 import { cli, lab, root, type Ran } from './the-lab.ts';
 
@@ -12,7 +12,7 @@ import { cli, lab, root, type Ran } from './the-lab.ts';
 function patient(folder: string): string {
   const file = path.join(folder, 'leader-crash.yaml');
   const shipped = readFileSync(path.join(root, 'resources/scenarios/leader-crash.yaml'), 'utf8');
-  writeFileSync(file, shipped.replace('newLeaderWithin: 2s', 'newLeaderWithin: 20s'));
+  writeFileSync(file, paced(shipped.replace('newLeaderWithin: 2s', 'newLeaderWithin: 20s'), 150));
   return file;
 }
 

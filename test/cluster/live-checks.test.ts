@@ -124,7 +124,7 @@ describe('the process that checks a run', () => {
     running = await startCluster(3, 1, {}, {}, { checked: true });
     const { cluster, live } = running;
     await running.leader();
-    cluster.setWorkload({ clients: 2, keys: 5, valueBytes: 16, readRatio: 0.3 });
+    cluster.setWorkload({ clients: 2, perSecond: 100, keys: 5, valueBytes: 16, readRatio: 0.3 });
     await running.acknowledged(100);
     const pid = cluster.checkerPid ?? 0;
     process.kill(pid, 'SIGKILL');

@@ -4,30 +4,30 @@ import path from 'node:path';
 import Database from 'better-sqlite3';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { ScenarioResult } from '../../src-main/scenarios/run-scenario.ts';
-import { RUN_MS_MAX, SCENARIO_MS_MAX } from './a-scenario.ts';
+import { SCENARIO_MS_MAX, ScenarioFolder, type RanScenario } from './a-scenario.ts';
 import { recompute, type Recomputed } from './recompute.ts';
-import { lab, labFor, type Ran } from './the-lab.ts';
+import { lab } from './the-lab.ts';
 
 describe('the membership scenario on real processes, with every option on and under load', () => {
-  let folder: string;
+  let folder: ScenarioFolder;
   let trace: Database.Database | undefined;
-  let ran: Ran;
+  let ran: RanScenario;
   let result: ScenarioResult;
   let independent: Recomputed;
   const voters = ['n3', 'n4', 'n5', 'n6', 'n7'];
 
   beforeAll(async () => {
-    folder = mkdtempSync(path.join(tmpdir(), 'membership-'));
-    const file = path.join(folder, 'run.qlab');
-    const disks = path.join(folder, 'disks');
-    ran = await labFor(RUN_MS_MAX, 'run', 'membership', '--trace', file, '--keep-disks', disks, '--json');
-    result = JSON.parse(ran.stdout) as ScenarioResult;
+    folder = new ScenarioFolder();
+    const file = folder.trace('membership');
+    const disks = path.join(folder.path, 'disks');
+    ran = await folder.runPaced('membership', ['--keep-disks', disks]);
+    result = ran.result;
     independent = recompute(file, path.join(disks, 'nodes'), voters);
     trace = new Database(file, { readonly: true });
   }, SCENARIO_MS_MAX);
   afterAll(() => {
     trace?.close();
-    rmSync(folder, { recursive: true, force: true });
+    folder.remove();
   });
 
   function ask<T>(sql: string, ...parameters: string[]): T[] {
@@ -120,7 +120,7 @@ describe('the membership scenario on real processes, with every option on and un
 
   it('says of every change who asked for it', () => {
     const asked = ask<string>(
-      `SELECT DISTINCT json_extract(asked.body, '$.origin') FROM event heard JOIN event asked
+      `SELECT DISTINCT json_extract(asked.body, '$.origin') FROM event asked CROSS JOIN event heard INDEXED BY event_by_cause
          ON heard.cause = asked.source || '/' || asked.incarnation || '/' || asked.seq
        WHERE heard.kind = 'operator' AND heard.source <> 'lab'`,
     );

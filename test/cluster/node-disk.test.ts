@@ -15,7 +15,7 @@ afterEach(async () => {
 async function writtenCluster(): Promise<TestCluster> {
   run = await startCluster(3);
   await run.leader();
-  run.cluster.setWorkload({ clients: 4, keys: 20, valueBytes: 64, readRatio: 0 });
+  run.cluster.setWorkload({ clients: 4, perSecond: 100, keys: 20, valueBytes: 64, readRatio: 0 });
   await run.acknowledged(100);
   return run;
 }

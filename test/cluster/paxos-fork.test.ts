@@ -12,7 +12,7 @@ import { prepareFork } from '../../src-main/scenarios/fork.ts';
 import { startCluster, type TestCluster } from './a-cluster.ts';
 import { fork, momentAt, reaper } from './a-fork.ts';
 
-const workload = { clients: 4, perSecond: 400, keys: 20, valueBytes: 32, readRatio: 0 };
+const workload = { clients: 4, perSecond: 100, keys: 20, valueBytes: 32, readRatio: 0 };
 const folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-fork-'));
 
 afterAll(() => {

@@ -9,7 +9,7 @@ version: 1
 title: Paxos on processes
 engines: [process]
 cluster: { nodes: 3, profile: raft-paper, options: { preVote: true, snapshotEveryEntries: 200, snapshotKeepEntries: 20 } }
-workload: { clients: 4, valueBytes: 60 }
+workload: { clients: 4, perSecond: 150, valueBytes: 60 }
 steps:
   - wait: { operations: 300 }
   - powerLoss: { node: leader, kept: 0.5 }

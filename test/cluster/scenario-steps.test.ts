@@ -214,9 +214,9 @@ steps:
 
 describe('a run written down as a scenario', () => {
   it('does again what was done, on the other engine as well', async () => {
-    await folder.run('joint-partition', ['--engine', 'simulation', '--seed', '3']);
+    await folder.runPaced('joint-partition', ['--engine', 'simulation', '--seed', '3']);
     const out = path.join(folder.path, 'again.yaml');
-    const written = await lab('trace', 'scenario', folder.trace(), '--out', out, '--force');
+    const written = await lab('trace', 'scenario', folder.trace('joint-partition'), '--out', out, '--force');
     expect(written.code).toBe(0);
     const { steps } = parseScenario(out, readFileSync(out, 'utf8'));
     expect(steps).toMatchObject([

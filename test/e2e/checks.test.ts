@@ -6,6 +6,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { brokenTrace } from './harness/broken-trace.ts';
 import { expectAccessible } from './harness/accessible.ts';
 import { inEveryWindow, inWindow } from './harness/every-window.ts';
+import { FaultWindow } from './harness/fault-window.ts';
 import type { LabWindow } from './harness/launch.ts';
 import { simulatedTrace } from './harness/simulated-trace.ts';
 import { shoot, shootAll } from './harness/pictures.ts';
@@ -103,6 +104,7 @@ inWindow('desktop', 'the checks of a run that kept every rule', (open) => {
     await page.getByLabel('Nodes', { exact: true }).fill('3');
     await page.getByLabel('Clients writing').fill('2');
     await page.getByRole('button', { name: 'Start cluster' }).click();
+    await new FaultWindow(window).writeCalmly(2);
     const boxes = page.getByRole('group', { name: 'Nodes of the cluster' }).getByRole('button');
     await boxes.filter({ hasText: 'leader' }).first().waitFor({ timeout: WAIT_MS });
     await page.keyboard.press('Shift+A');

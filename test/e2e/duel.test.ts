@@ -4,6 +4,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { duelTrace, type DuelTrace } from '../unit/trace/duel-trace.ts';
 import { expectAccessible } from './harness/accessible.ts';
 import { inEveryWindow, inWindow } from './harness/every-window.ts';
+import { FaultWindow } from './harness/fault-window.ts';
 import { shootThemes } from './harness/pictures.ts';
 
 const WAIT_MS = 30_000;
@@ -70,11 +71,13 @@ inEveryWindow('a recorded duel', (open) => {
 
 inWindow('browser', 'a running cluster without a leader', (open) => {
   it('shows its ballots as they come, and has no command for who is to lead', async () => {
-    const { page } = await open();
+    const window = await open();
+    const { page } = window;
     await page.getByLabel('Nodes', { exact: true }).fill('3');
     await page.getByLabel('Clients writing').fill('3');
     await page.getByLabel('Protocol').selectOption('basic-paxos');
     await page.getByRole('button', { name: 'Start cluster' }).click();
+    await new FaultWindow(window).load(8);
     const boxes = page.getByRole('group', { name: 'Nodes of the cluster' }).getByRole('button');
     await boxes.filter({ hasText: 'proposer' }).first().click({ timeout: LIVE_MS });
     const inspector = page.getByRole('complementary');

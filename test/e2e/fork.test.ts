@@ -9,6 +9,7 @@ import { writeSimulatedTrace } from '../../src-main/simulation/write-trace.ts';
 import { faultAt, MS, plainSchedule } from '../unit/simulation/plain-schedule.ts';
 import { expectAccessible } from './harness/accessible.ts';
 import { inWindow } from './harness/every-window.ts';
+import { FaultWindow } from './harness/fault-window.ts';
 import { shoot } from './harness/pictures.ts';
 
 const WAIT_MS = 30_000;
@@ -73,11 +74,13 @@ inWindow('desktop', 'forking a run', (open) => {
   });
 
   it('goes on where nobody leads, and asks for no time of elections', async () => {
-    const { page } = await open();
+    const window = await open();
+    const { page } = window;
     await page.getByLabel('Protocol').selectOption({ label: 'Basic Paxos' });
     await page.getByLabel('Clients writing').fill('2');
     await page.getByLabel('Heartbeat').fill('60');
     await page.getByRole('button', { name: 'Start cluster' }).click();
+    await new FaultWindow(window).writeCalmly(2);
     const acknowledged = page.getByText(/^[1-9]\d* of \d+$/);
     await acknowledged.first().waitFor({ timeout: WAIT_MS });
     await page.keyboard.press('Shift+B');

@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { expectAccessible } from './harness/accessible.ts';
 import { inWindow } from './harness/every-window.ts';
+import { FaultWindow } from './harness/fault-window.ts';
 import { LIVE_LOOKS_MAX, shoot, shootAll } from './harness/pictures.ts';
 
 const LONG_NAME =
@@ -16,6 +17,7 @@ inWindow('desktop', 'the gallery', (open) => {
     await page.getByLabel('Clients writing').fill('8');
     await page.getByLabel('Name, if you like').fill(LONG_NAME);
     await page.getByRole('button', { name: 'Start cluster' }).click();
+    await new FaultWindow(window).writeCalmly(8);
     const boxes = page.getByRole('group', { name: 'Nodes of the cluster' }).getByRole('button');
     const leader = boxes.filter({ hasText: 'leader' }).first();
     await leader.waitFor({ timeout: WAIT_MS });

@@ -5,6 +5,7 @@ import type { Page } from 'playwright';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { expectAccessible } from './harness/accessible.ts';
 import { inEveryWindow } from './harness/every-window.ts';
+import { FaultWindow } from './harness/fault-window.ts';
 import { paxosTrace, type PaxosTrace } from './harness/paxos-trace.ts';
 import { LIVE_LOOKS_MAX, shoot, shootThemes } from './harness/pictures.ts';
 import { inOneWindow } from './harness/shared-window.ts';
@@ -129,6 +130,7 @@ inEveryWindow('a running cluster of Paxos', (open) => {
     await page.getByLabel('Clients writing').fill('2');
     await page.getByLabel('Protocol').selectOption('paxos');
     await page.getByRole('button', { name: 'Start cluster' }).click();
+    await new FaultWindow(window).load(8);
     const boxes = page.getByRole('group', { name: 'Nodes of the cluster' }).getByRole('button');
     const leader = boxes.filter({ hasText: 'leader' }).first();
     await leader.click({ timeout: LIVE_MS });

@@ -8,6 +8,7 @@ import { runHeader } from '../../src-main/scenarios/header.ts';
 import { runSimulated } from '../../src-main/scenarios/run-simulated.ts';
 import { readScenarioText } from '../../src-main/scenarios/scenario.ts';
 import { expectAccessible } from './harness/accessible.ts';
+import { FaultWindow } from './harness/fault-window.ts';
 import { shoot, shootAll, shootThemes } from './harness/pictures.ts';
 import { inSharedWindow } from './harness/shared-window.ts';
 
@@ -16,7 +17,7 @@ const SCENARIO = `format: quorum-lab/scenario
 version: 1
 title: The leader crashes
 cluster: { nodes: 3, profile: etcd, options: { electionTimeoutMs: { min: 150, max: 300 }, heartbeatMs: 40 } }
-workload: { clients: 2 }
+workload: { clients: 2, perSecond: 100 }
 steps:
   - { after: 800ms, kill: leader }
   - { wait: leader elected }
@@ -74,6 +75,7 @@ for (const kind of ['desktop', 'browser'] as const)
       await page.getByLabel(/^Profile/).selectOption({ label: 'etcd' });
       await page.getByLabel(/^Protocol/).selectOption('paxos');
       await page.getByRole('button', { name: 'Start cluster' }).click();
+      await new FaultWindow(window).writeCalmly(2);
       await expect
         .poll(() => page.getByTestId('run-notice').textContent(), { timeout: WAIT_MS })
         .toContain('Left out, because Paxos does not have it: preVote');

@@ -8,6 +8,7 @@ import type { ClusterState } from '../../../src-main/trace/model/state.ts';
 import type { LabWindow } from './launch.ts';
 
 const WAIT_MS = 20_000;
+const CALM_PER_SECOND = 15;
 
 /** Label of a field -> what is typed or chosen. A label that begins with `type ` is a type of message to be picked. */
 export type Fields = Readonly<Record<string, string>>;
@@ -30,10 +31,17 @@ export class FaultWindow {
   async start(clients: 0 | 8 = 0): Promise<void> {
     await this.page.getByRole('button', { name: 'Start a cluster' }).click();
     await this.leader();
-    if (clients > 0) await this.load(clients);
+    if (clients > 0) await this.writeCalmly(clients);
   }
 
-  /** So many clients write from now on, at a steady rate: without a pause they would take all processors. */
+  /** In the desktop window: so many clients write from now on, just enough for something to be seen: more takes the processors from the window. */
+  async writeCalmly(clients: number): Promise<void> {
+    await this.page.getByRole('radio', { name: 'Off', disabled: false }).waitFor({ timeout: WAIT_MS });
+    await this.execute({ kind: 'workload', clients, perSecond: CALM_PER_SECOND });
+    await this.page.getByText(`${CALM_PER_SECOND}/s`, { exact: true }).first().waitFor({ timeout: WAIT_MS });
+  }
+
+  /** With the mouse: so many clients write from now on, at the window's steady rate. */
   async load(clients: 0 | 8): Promise<void> {
     const name = clients === 0 ? 'Off' : '50/s';
     await this.page.getByRole('radio', { name }).click();

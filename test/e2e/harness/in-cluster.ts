@@ -14,7 +14,7 @@ export function inCluster(title: string, body: (whole: WholeCluster) => void): v
       if (isNew) await shown.start(clients);
       else {
         await shown.heal();
-        await shown.load(clients);
+        await (clients === 0 ? shown.load(0) : shown.writeCalmly(clients));
       }
       return shown;
     }),

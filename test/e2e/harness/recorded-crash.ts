@@ -1,15 +1,19 @@
 /** The shipped scenario of a leader's crash, recorded from real processes once for all test files that look at it. */
 import { execFile } from 'node:child_process';
-import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { inject } from 'vitest';
+import { shippedScenario } from '../../../src-main/scenarios/scenario.ts';
+import { paced } from '../../cluster/a-scenario.ts';
 import './provided.ts';
 
 const root = path.resolve(import.meta.dirname, '../../..');
 export const cli = path.join(root, 'out/main/cli.js');
 const LOOK_MS = 200;
+/** Enough for a Timeline that cannot draw each message; every window that opens the trace pays for more. */
+const PER_SECOND = 150;
 
 /** Path of the closed trace, which nobody may write to. Whoever asks first records it; the others wait for that. */
 export async function recordedCrash(seed: number): Promise<string> {
@@ -24,7 +28,9 @@ export async function recordedCrash(seed: number): Promise<string> {
 
 async function record(folder: string, trace: string, seed: number): Promise<void> {
   const unfinished = path.join(folder, 'unfinished.qlab');
-  const flags = ['run', 'leader-crash', '--trace', unfinished, '--seed', String(seed), '--json'];
+  const scenario = path.join(folder, 'leader-crash.yaml');
+  writeFileSync(scenario, paced(shippedScenario('leader-crash').text, PER_SECOND));
+  const flags = ['run', scenario, '--trace', unfinished, '--seed', String(seed), '--json'];
   try {
     await promisify(execFile)(process.execPath, [cli, ...flags], { cwd: root });
   } catch (error) {
