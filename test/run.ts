@@ -27,7 +27,7 @@ interface Stage {
   readonly needs?: string;
   /** Its children start from the build that it needs, in half the time; without that build it runs them from the sources. */
   readonly fromBuild?: true;
-  /** It runs beside all other stages and gives way to them; what it says comes when it is over. */
+  /** The stage runs beside all others and gives way to the tests; what it says comes when it is over. */
   readonly beside?: true;
 }
 
