@@ -1,10 +1,12 @@
 /**
- * What stands in the payloads once the handshake is done. Peers: `u32 incarnation, f64 seq, f64 sentNs, msgpack [type,
- * term, body]`; incarnation and number name the message's send event, which was recorded at `sentNs`. Clients: one msgpack list of requests a frame, one of answers.
+ * What stands in the payloads once the handshake is done. Peers: `u32 incarnation, f64 seq, f64 sentNs, msgpack [type, term, body, entries?]`;
+ * incarnation and number name the message's send event, which was recorded at `sentNs`. Clients: requests one way and answers the other, many in a
+ * frame. Log entries, requests and answers travel as columns.
  */
 import { Packr, RESERVE_START_SPACE, Unpackr } from 'msgpackr';
-import type { Message, NodeId } from '../../consensus/replica.ts';
+import type { Entry, Message, NodeId, Term } from '../../consensus/replica.ts';
 import type { Answer, ClientLink, Envelope, Parcel, ReadHow, Request } from '../host/ports.ts';
+import { ColumnReader, ColumnWriter, type Columns } from './columns.ts';
 import { frameHeadBytes, sealFrame } from './frame.ts';
 
 /** A frame with its body packed and its id still blank. */
@@ -18,20 +20,55 @@ export type WireRequest = Omit<Request, 'client' | 'cause'> & {
   readonly invokeSeq: number;
 };
 
+/** Some messages of Paxos say of each entry in which ballot it was accepted. */
+type WireEntry = Entry & { readonly ballot?: Term };
+
 const idBytes = 20;
-/** Repeating the field names of every entry costs more than describing them once, from about this many on. */
-const entriesWorthRecords = 16;
-const plain = new Packr({ useRecords: false });
-const withRecords = new Packr({ useRecords: true });
-const unpackr = new Unpackr({ useRecords: true, mapsAsObjects: true });
+const packr = new Packr({ useRecords: false });
+const unpackr = new Unpackr({ useRecords: false, mapsAsObjects: true });
+const kinds: readonly Entry['kind'][] = ['command', 'no-op', 'configuration'];
 const outcomes: readonly Answer['outcome'][] = ['ok', 'fail', 'refused', 'uncertain'];
 const reads: readonly ReadHow[] = ['log', 'read-index', 'lease', 'stale'];
 
 export function packMessage({ type, term, body }: Message): TcpParcel {
-  const { entries } = body as { readonly entries?: unknown };
-  const packr = Array.isArray(entries) && entries.length >= entriesWorthRecords ? withRecords : plain;
-  const frame = packr.pack([type, term, body], RESERVE_START_SPACE | (frameHeadBytes + idBytes));
+  const { entries } = body as { readonly entries?: readonly WireEntry[] };
+  const parts =
+    entries === undefined || entries.length === 0
+      ? [type, term, body]
+      : [type, term, { ...body, entries: null }, entryColumns(entries)];
+  const frame = packr.pack(parts, RESERVE_START_SPACE | (frameHeadBytes + idBytes));
   return { frame, bytes: frame.length };
+}
+
+function entryColumns(entries: readonly WireEntry[]): Columns {
+  const writer = new ColumnWriter();
+  for (const { index, term, kind, data, id, ballot } of entries) {
+    writer.number(index);
+    writer.number(term);
+    writer.number(kinds.indexOf(kind));
+    writer.text(data);
+    writer.text(id ?? null);
+    writer.number(ballot ?? null);
+  }
+  return writer.columns;
+}
+
+/** Undefined if the columns hold no entries. Whether they make sense together is for the protocol to say. */
+function readEntries(columns: unknown): WireEntry[] | undefined {
+  const reader = new ColumnReader(columns);
+  const entries: WireEntry[] = [];
+  while (reader.hasMore) {
+    const index = reader.number();
+    const term = reader.number();
+    const kind = kinds[reader.number() ?? kinds.length];
+    const data = reader.text();
+    const id = reader.text();
+    const ballot = reader.number();
+    if (index === null || term === null || kind === undefined || data === null) return undefined;
+    const entry = id === null ? { index, term, kind, data } : { index, term, kind, data, id };
+    entries.push(ballot === null ? entry : { ...entry, ballot });
+  }
+  return reader.wasSound ? entries : undefined;
 }
 
 /** Writes the id into a packed message, which makes it a whole frame. */
@@ -57,9 +94,14 @@ export function readMessage(
   const parts = unpack(payload.subarray(idBytes));
   if (!Number.isSafeInteger(seq) || seq < 1 || !Number.isSafeInteger(sentNs) || !Array.isArray(parts))
     return 'a message without an id or a body';
-  const [type, term, body] = parts as readonly unknown[];
+  const [type, term, body, columns] = parts as readonly unknown[];
   if (typeof type !== 'string' || typeof term !== 'number' || typeof body !== 'object' || body === null) {
     return 'a message without type, term or body';
+  }
+  if (columns !== undefined) {
+    const entries = readEntries(columns);
+    if (entries === undefined) return 'a message with malformed entries';
+    (body as { entries?: readonly WireEntry[] }).entries = entries;
   }
   const message = { type, from, to, term, body };
   return { incarnation, seq, message, bytes: frameHeadBytes + payload.length, sentNs };
@@ -88,74 +130,70 @@ export function inFrames<T>(items: readonly T[], length: (item: T) => number): (
 }
 
 export function requestsFrame(requests: readonly WireRequest[]): Buffer {
-  const rows = requests.map(({ operation, data, read, invokeIncarnation, invokeSeq }) => [
-    operation,
-    data,
-    reads.indexOf(read),
-    invokeIncarnation,
-    invokeSeq,
-  ]);
-  return sealFrame(plain.pack(rows, RESERVE_START_SPACE | frameHeadBytes));
+  const writer = new ColumnWriter();
+  for (const { operation, data, read, invokeIncarnation, invokeSeq } of requests) {
+    writer.text(operation);
+    writer.text(data);
+    writer.number(reads.indexOf(read));
+    writer.number(invokeIncarnation);
+    writer.number(invokeSeq);
+  }
+  return frameOfColumns(writer);
 }
 
 /** Returns a sentence instead if the payload is no list of requests. */
 export function readRequests(payload: Buffer, from: string, client: ClientLink): Request[] | string {
-  const rows = unpack(payload);
-  if (!Array.isArray(rows)) return 'a payload that is no list of requests';
+  const reader = new ColumnReader(unpack(payload));
   const requests: Request[] = [];
-  for (const row of rows as readonly unknown[]) {
-    if (!Array.isArray(row)) return 'a request that is no list';
-    const [operation, data, readNumber, incarnation, seq] = row as readonly unknown[];
-    if (typeof operation !== 'string' || operation === '' || typeof data !== 'string')
+  while (reader.hasMore) {
+    const operation = reader.text();
+    const data = reader.text();
+    const read = reads[reader.number() ?? reads.length];
+    const incarnation = reader.number();
+    const seq = reader.number();
+    if (operation === null || operation === '' || data === null)
       return 'a request without operation or command';
-    const read = typeof readNumber === 'number' ? reads[readNumber] : undefined;
     if (read === undefined) return 'a request that does not say how it is to be read';
-    if (typeof incarnation !== 'number' || typeof seq !== 'number')
-      return 'a request without the id of its invocation';
+    if (incarnation === null || seq === null) return 'a request without the id of its invocation';
     requests.push({ operation, data, read, client, cause: `${from}/${incarnation}/${seq}` });
   }
-  return requests;
+  return reader.wasSound ? requests : 'a payload that is no list of requests';
 }
 
 export function answersFrame(answers: readonly Answer[]): Buffer {
-  const rows = answers.map(({ operation, outcome, value, index, leader, reason, read }) => [
-    operation,
-    outcomes.indexOf(outcome),
-    value,
-    index,
-    leader,
-    reason,
-    reads.indexOf(read),
-  ]);
-  return sealFrame(plain.pack(rows, RESERVE_START_SPACE | frameHeadBytes));
+  const writer = new ColumnWriter();
+  for (const { operation, outcome, value, index, leader, reason, read } of answers) {
+    writer.text(operation);
+    writer.number(outcomes.indexOf(outcome));
+    writer.text(value);
+    writer.number(index);
+    writer.text(leader);
+    writer.text(reason);
+    writer.number(reads.indexOf(read));
+  }
+  return frameOfColumns(writer);
 }
 
 /** Returns a sentence instead if the payload is no list of answers. */
 export function readAnswers(payload: Buffer): Answer[] | string {
-  const rows = unpack(payload);
-  if (!Array.isArray(rows)) return 'a payload that is no list of answers';
+  const reader = new ColumnReader(unpack(payload));
   const answers: Answer[] = [];
-  for (const row of rows as readonly unknown[]) {
-    if (!Array.isArray(row)) return 'an answer that is no list';
-    const [operation, outcomeNumber, value, index, leader, reason, readNumber] = row as readonly unknown[];
-    const outcome = typeof outcomeNumber === 'number' ? outcomes[outcomeNumber] : undefined;
-    const read = typeof readNumber === 'number' ? reads[readNumber] : undefined;
-    const typed =
-      typeof operation === 'string' && outcome !== undefined && isTextOrNull(value) && isTextOrNull(leader);
-    if (
-      !typed ||
-      read === undefined ||
-      !isTextOrNull(reason) ||
-      (index !== null && typeof index !== 'number')
-    )
-      return 'a malformed answer';
+  while (reader.hasMore) {
+    const operation = reader.text();
+    const outcome = outcomes[reader.number() ?? outcomes.length];
+    const value = reader.text();
+    const index = reader.number();
+    const leader = reader.text();
+    const reason = reader.text();
+    const read = reads[reader.number() ?? reads.length];
+    if (operation === null || outcome === undefined || read === undefined) return 'a malformed answer';
     answers.push({ operation, outcome, value, index, leader, reason, read });
   }
-  return answers;
+  return reader.wasSound ? answers : 'a payload that is no list of answers';
 }
 
-function isTextOrNull(value: unknown): value is string | null {
-  return value === null || typeof value === 'string';
+function frameOfColumns({ columns }: ColumnWriter): Buffer {
+  return sealFrame(packr.pack(columns, RESERVE_START_SPACE | frameHeadBytes));
 }
 
 /** Undefined if the bytes are no msgpack. */

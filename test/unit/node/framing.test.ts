@@ -1,4 +1,5 @@
 import fc from 'fast-check';
+import { pack } from 'msgpackr';
 import { describe, expect, it } from 'vitest';
 import { FrameReader, frameHeadBytes, frameOf } from '../../../src-main/node/transport/frame.ts';
 import {
@@ -98,13 +99,17 @@ const json = fc
 
 describe('Messages between peers', () => {
   const entries = fc.array(
-    fc.record({
-      index: fc.nat(),
-      term: fc.nat(),
-      kind: fc.constant('command'),
-      data: fc.string(),
-      id: fc.string(),
-    }),
+    fc.record(
+      {
+        index: fc.maxSafeNat(),
+        term: fc.nat(),
+        kind: fc.constantFrom('command', 'no-op', 'configuration'),
+        data: fc.string({ unit: 'grapheme' }),
+        id: fc.string(),
+        ballot: fc.nat(),
+      },
+      { requiredKeys: ['index', 'term', 'kind', 'data'] },
+    ),
     { maxLength: 40 },
   );
 
@@ -210,6 +215,33 @@ describe('Requests and answers', () => {
       },
     ] as const;
     expect(readAnswers(answersFrame(answers).subarray(frameHeadBytes))).toEqual(answers);
+  });
+
+  it('keep their places behind a text with half a surrogate pair', () => {
+    const answer = { outcome: 'ok', index: 4, leader: null, reason: null, read: 'log' } as const;
+    const frame = answersFrame([
+      { ...answer, operation: 'c1/1', value: 'a\ud83d' },
+      { ...answer, operation: 'c1/2', value: 'b'.repeat(40) },
+    ]);
+    expect(readAnswers(frame.subarray(frameHeadBytes))).toEqual([
+      { ...answer, operation: 'c1/1', value: 'a\ufffd' },
+      { ...answer, operation: 'c1/2', value: 'b'.repeat(40) },
+    ]);
+  });
+
+  it('whose text and numbers do not fit together are refused', () => {
+    const read = (text: string, numbers: unknown[]) => readRequests(pack([text, numbers]), 'load', client);
+    expect(read('c1/1x', [4, 1, 0, 1, 7])).toMatchObject([{ operation: 'c1/1', data: 'x' }]);
+    const unfit = [
+      read('c1/1', [4, 1, 0, 1, 7]),
+      read('c1/1xy', [4, 1, 0, 1, 7]),
+      read('c1/1x', [4, 1, 0, 1]),
+      read('c1/1x', [4, 1, 0, 1, 7, 0]),
+      read('c1/1x', [3.5, 1.5, 0, 1, 7]),
+      read('c1/1x', [7, -2, 0, 1, 7]),
+      read('c1/1x', [4, 1, 0, 1, '7']),
+    ];
+    expect(unfit.map((answer) => typeof answer)).toEqual(unfit.map(() => 'string'));
   });
 
   it('that are malformed are refused with a sentence', () => {
