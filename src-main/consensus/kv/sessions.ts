@@ -25,9 +25,11 @@ export interface Session {
   readonly results: readonly Remembered[];
 }
 
+/** The lists begin with `dropped` operations that are forgotten already: cutting them off one by one would move all others each time. */
 interface Held extends Session {
   usedAt: LogIndex;
   forgotten: number;
+  dropped: number;
   readonly numbers: number[];
   readonly results: Remembered[];
 }
@@ -43,8 +45,9 @@ export function parseOperation(
 }
 
 export class Sessions {
-  /** In the order of their last use. */
   readonly #byClient = new Map<string, Held>();
+  /** The map is in the order of last use. Keeping that costs every operation, so it begins when the first client must be forgotten. */
+  #keepsOrder = false;
   readonly #clientsMax: number;
 
   constructor(clientsMax = SESSIONS_MAX) {
@@ -53,20 +56,21 @@ export class Sessions {
 
   /** In the order of their last use, oldest first. */
   get all(): Iterable<Session> {
-    return this.#byClient.values();
+    return byLastUse(this.#byClient.values()).map(sessionOf);
   }
 
   of(client: string): Session | undefined {
-    return this.#byClient.get(client);
+    const held = this.#byClient.get(client);
+    return held === undefined ? undefined : sessionOf(held);
   }
 
   /** What the operation gave when it was applied before; undefined if it was not. */
   recall(client: string, number: number, text: string): KeyResult | undefined {
     const session = this.#byClient.get(client);
     if (session === undefined) return undefined;
-    const { numbers, results, forgotten } = session;
+    const { numbers, results, forgotten, dropped } = session;
     // From the end: a retry is mostly of the latest.
-    for (let at = numbers.length - 1; at >= 0; at--) {
+    for (let at = numbers.length - 1; at >= dropped; at--) {
       const held = numbers[at]!;
       if (held === number) return results[at] ?? asCommanded(text);
       if (held < number) return undefined;
@@ -84,7 +88,7 @@ export class Sessions {
     const session = this.#touch(client, index);
     const { numbers, results } = session;
     let at = numbers.length;
-    while (at > 0 && numbers[at - 1]! > number) at--;
+    while (at > session.dropped && numbers[at - 1]! > number) at--;
     if (at === numbers.length) {
       numbers.push(number);
       results.push(result);
@@ -92,10 +96,7 @@ export class Sessions {
       numbers.splice(at, 0, number);
       results.splice(at, 0, result);
     }
-    if (numbers.length > SESSION_OPERATIONS_MAX) {
-      session.forgotten = numbers.shift() ?? session.forgotten;
-      results.shift();
-    }
+    if (numbers.length - session.dropped > SESSION_OPERATIONS_MAX) forgetFirst(session);
     return this.#byClient.size > this.#clientsMax ? this.#forgetOldest() : undefined;
   }
 
@@ -107,10 +108,10 @@ export class Sessions {
   /** Takes over sessions in any order. */
   load(sessions: Iterable<Session>): void {
     this.#byClient.clear();
-    const ordered = [...sessions].sort((left, right) => left.usedAt - right.usedAt);
-    for (const session of ordered) {
+    for (const session of byLastUse(sessions)) {
       this.#byClient.set(session.client, {
         ...session,
+        dropped: 0,
         numbers: [...session.numbers],
         results: [...session.results],
       });
@@ -118,25 +119,41 @@ export class Sessions {
   }
 
   #touch(client: string, index: LogIndex): Held {
-    const session = this.#byClient.get(client) ?? {
-      client,
-      usedAt: index,
-      forgotten: -1,
-      numbers: [],
-      results: [],
-    };
+    const known = this.#byClient.get(client);
+    const session = known ?? { client, usedAt: index, forgotten: -1, dropped: 0, numbers: [], results: [] };
     session.usedAt = index;
-    // Last in the order again.
-    this.#byClient.delete(client);
-    this.#byClient.set(client, session);
+    if (known === undefined || this.#keepsOrder) this.#putLast(session);
     return session;
   }
 
+  #putLast(session: Held): void {
+    this.#byClient.delete(session.client);
+    this.#byClient.set(session.client, session);
+  }
+
   #forgetOldest(): string | undefined {
+    if (!this.#keepsOrder) for (const session of byLastUse(this.#byClient.values())) this.#putLast(session);
+    this.#keepsOrder = true;
     const [oldest] = this.#byClient.keys();
     if (oldest !== undefined) this.#byClient.delete(oldest);
     return oldest;
   }
+}
+
+function forgetFirst(session: Held): void {
+  session.forgotten = session.numbers[session.dropped++] ?? session.forgotten;
+  if (session.dropped < SESSION_OPERATIONS_MAX) return;
+  session.numbers.splice(0, session.dropped);
+  session.results.splice(0, session.dropped);
+  session.dropped = 0;
+}
+
+function sessionOf({ client, usedAt, forgotten, dropped, numbers, results }: Held): Session {
+  return { client, usedAt, forgotten, numbers: numbers.slice(dropped), results: results.slice(dropped) };
+}
+
+function byLastUse<S extends Session>(sessions: Iterable<S>): S[] {
+  return [...sessions].sort((left, right) => left.usedAt - right.usedAt);
 }
 
 /** What a command gives when it takes effect; a get that is repeated found nothing, unless its result was kept. */

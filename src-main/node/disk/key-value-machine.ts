@@ -6,6 +6,7 @@ import type { Entry, LogIndex } from '../../consensus/replica.ts';
 import { unarmed } from '../host/failpoints.ts';
 import type { Failpoints } from '../host/failpoints.ts';
 import type { Machine, MachineResult } from '../host/ports.ts';
+import { ChangedNames } from './changed-names.ts';
 import { SnapshotFolder } from './snapshot-folder.ts';
 import { StateFile } from './state-file.ts';
 
@@ -33,8 +34,8 @@ export class KeyValueMachine implements Machine {
   readonly #file: StateFile;
   readonly #snapshots: SnapshotFolder;
   readonly #failpoints: Failpoints;
-  readonly #dirtyKeys = new Set<string>();
-  readonly #dirtyClients = new Set<string>();
+  readonly #dirtyKeys = new ChangedNames();
+  readonly #dirtyClients = new ChangedNames();
   /** While it is, nothing is given to it to apply. */
   busy = false;
   /** Set while something applied is not stored. */
@@ -155,11 +156,11 @@ export class KeyValueMachine implements Machine {
   }
 
   *#changedPairs(): Iterable<readonly [string, string | null]> {
-    for (const key of this.#dirtyKeys) yield [key, this.#store.pairs.get(key) ?? null];
+    for (const key of this.#dirtyKeys.all) yield [key, this.#store.pairs.get(key) ?? null];
   }
 
   *#changedSessions(): Iterable<readonly [string, Session | null]> {
-    for (const client of this.#dirtyClients) yield [client, this.#store.sessionOf(client) ?? null];
+    for (const client of this.#dirtyClients.all) yield [client, this.#store.sessionOf(client) ?? null];
   }
 
   #forgetStoring(): void {

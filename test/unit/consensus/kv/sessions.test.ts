@@ -1,0 +1,56 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import {
+  SESSION_OPERATIONS_MAX,
+  Sessions,
+  type Session,
+} from '../../../../src-main/consensus/kv/sessions.ts';
+
+const CLIENTS_MAX = 3;
+const resultOf = (number: number) => (number % 3 === 0 ? { ok: true, value: `v${number}` } : null);
+
+/** The same, said as plainly as can be: the list is in the order of last use. */
+function remembered(all: readonly Session[], client: string, number: number, usedAt: number): Session[] {
+  const before = all.find((session) => session.client === client);
+  const numbers = [...(before?.numbers ?? []), number].sort((left, right) => left - right);
+  const forgotten = numbers.length > SESSION_OPERATIONS_MAX ? numbers.shift() : before?.forgotten;
+  const session = { client, usedAt, forgotten: forgotten ?? -1, numbers, results: numbers.map(resultOf) };
+  return [...all.filter((other) => other !== before), session].slice(-CLIENTS_MAX);
+}
+
+/** Mostly of few clients, so that their sessions overflow before one more comes; some operations come late, or twice. */
+const operations = fc.array(
+  fc.record({
+    client: fc.oneof(
+      { weight: 300, arbitrary: fc.constantFrom('a', 'b', 'c') },
+      { weight: 1, arbitrary: fc.constant('d') },
+    ),
+    late: fc.oneof({ weight: 9, arbitrary: fc.constant(0) }, { weight: 1, arbitrary: fc.nat(300) }),
+  }),
+  { minLength: 600, maxLength: 900 },
+);
+
+describe('Sessions', () => {
+  it('remember the latest operations of the latest clients, also when they were loaded on the way', () => {
+    fc.assert(
+      fc.property(operations, fc.nat(900), (applied, loadedAt) => {
+        const sessions = new Sessions(CLIENTS_MAX);
+        let plain: Session[] = [];
+        for (const [index, { client, late }] of applied.entries()) {
+          if (index === loadedAt) sessions.load([...sessions.all].reverse());
+          const number = Math.max(0, index - late);
+          const { numbers = [], forgotten = -1 } = plain.find((one) => one.client === client) ?? {};
+          const recalled = sessions.recall(client, number, '{"op":"get","key":"k"}');
+          expect(recalled !== undefined).toBe(numbers.includes(number) || number <= forgotten);
+          expect(recalled?.uncertain === true).toBe(number <= forgotten);
+          if (recalled !== undefined) continue;
+          sessions.remember(client, number, resultOf(number), index);
+          plain = remembered(plain, client, number, index);
+        }
+        expect([...sessions.all]).toEqual(plain);
+        expect(plain.map(({ client }) => sessions.of(client))).toEqual(plain);
+      }),
+      { numRuns: 15 },
+    );
+  });
+});
