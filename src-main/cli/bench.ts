@@ -33,7 +33,7 @@ interface BenchFlags {
 const CLIENTS_MAX = 1_024;
 const SECONDS_MAX = 3_600;
 /** Longer than it takes until the compiled code of all processes is that of a busy cluster. */
-const WARM_UP_SECONDS = 2;
+const WARM_UP_SECONDS = 6;
 const SPLIT_TRIALS_MAX = 10_000_000;
 const EVENTS_MIN = 10_000;
 const EVENTS_MAX = 100_000_000;
