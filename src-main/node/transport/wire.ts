@@ -1,12 +1,12 @@
 /**
  * What stands in the payloads once the handshake is done. Peers: `u32 incarnation, f64 seq, f64 sentNs, msgpack [type, term, body, entries?]`;
  * incarnation and number name the message's send event, which was recorded at `sentNs`. Clients: requests one way and answers the other, many in a
- * frame. Log entries, requests and answers travel as columns.
+ * frame. Log entries, requests and answers travel as flat rows.
  */
 import { Packr, RESERVE_START_SPACE, Unpackr } from 'msgpackr';
 import type { Entry, Message, NodeId, Term } from '../../consensus/replica.ts';
 import type { Answer, ClientLink, Envelope, Parcel, ReadHow, Request } from '../host/ports.ts';
-import { ColumnReader, ColumnWriter, type Columns } from './columns.ts';
+import { FlatReader, FlatWriter, type FlatRows } from './flat-rows.ts';
 import { frameHeadBytes, sealFrame } from './frame.ts';
 
 /** A frame with its body packed and its id still blank. */
@@ -35,13 +35,13 @@ export function packMessage({ type, term, body }: Message): TcpParcel {
   const parts =
     entries === undefined || entries.length === 0
       ? [type, term, body]
-      : [type, term, { ...body, entries: null }, entryColumns(entries)];
+      : [type, term, { ...body, entries: null }, flatEntries(entries)];
   const frame = packr.pack(parts, RESERVE_START_SPACE | (frameHeadBytes + idBytes));
   return { frame, bytes: frame.length };
 }
 
-function entryColumns(entries: readonly WireEntry[]): Columns {
-  const writer = new ColumnWriter();
+function flatEntries(entries: readonly WireEntry[]): FlatRows {
+  const writer = new FlatWriter();
   for (const { index, term, kind, data, id, ballot } of entries) {
     writer.number(index);
     writer.number(term);
@@ -50,12 +50,12 @@ function entryColumns(entries: readonly WireEntry[]): Columns {
     writer.text(id ?? null);
     writer.number(ballot ?? null);
   }
-  return writer.columns;
+  return writer.rows;
 }
 
-/** Undefined if the columns hold no entries. Whether they make sense together is for the protocol to say. */
-function readEntries(columns: unknown): WireEntry[] | undefined {
-  const reader = new ColumnReader(columns);
+/** Undefined if the rows are no entries. Whether they make sense together is for the protocol to say. */
+function readEntries(rows: unknown): WireEntry[] | undefined {
+  const reader = new FlatReader(rows);
   const entries: WireEntry[] = [];
   while (reader.hasMore) {
     const index = reader.number();
@@ -94,12 +94,12 @@ export function readMessage(
   const parts = unpack(payload.subarray(idBytes));
   if (!Number.isSafeInteger(seq) || seq < 1 || !Number.isSafeInteger(sentNs) || !Array.isArray(parts))
     return 'a message without an id or a body';
-  const [type, term, body, columns] = parts as readonly unknown[];
+  const [type, term, body, rows] = parts as readonly unknown[];
   if (typeof type !== 'string' || typeof term !== 'number' || typeof body !== 'object' || body === null) {
     return 'a message without type, term or body';
   }
-  if (columns !== undefined) {
-    const entries = readEntries(columns);
+  if (rows !== undefined) {
+    const entries = readEntries(rows);
     if (entries === undefined) return 'a message with malformed entries';
     (body as { entries?: readonly WireEntry[] }).entries = entries;
   }
@@ -130,7 +130,7 @@ export function inFrames<T>(items: readonly T[], length: (item: T) => number): (
 }
 
 export function requestsFrame(requests: readonly WireRequest[]): Buffer {
-  const writer = new ColumnWriter();
+  const writer = new FlatWriter();
   for (const { operation, data, read, invokeIncarnation, invokeSeq } of requests) {
     writer.text(operation);
     writer.text(data);
@@ -138,12 +138,12 @@ export function requestsFrame(requests: readonly WireRequest[]): Buffer {
     writer.number(invokeIncarnation);
     writer.number(invokeSeq);
   }
-  return frameOfColumns(writer);
+  return frameOfRows(writer);
 }
 
 /** Returns a sentence instead if the payload is no list of requests. */
 export function readRequests(payload: Buffer, from: string, client: ClientLink): Request[] | string {
-  const reader = new ColumnReader(unpack(payload));
+  const reader = new FlatReader(unpack(payload));
   const requests: Request[] = [];
   while (reader.hasMore) {
     const operation = reader.text();
@@ -161,7 +161,7 @@ export function readRequests(payload: Buffer, from: string, client: ClientLink):
 }
 
 export function answersFrame(answers: readonly Answer[]): Buffer {
-  const writer = new ColumnWriter();
+  const writer = new FlatWriter();
   for (const { operation, outcome, value, index, leader, reason, read } of answers) {
     writer.text(operation);
     writer.number(outcomes.indexOf(outcome));
@@ -171,12 +171,12 @@ export function answersFrame(answers: readonly Answer[]): Buffer {
     writer.text(reason);
     writer.number(reads.indexOf(read));
   }
-  return frameOfColumns(writer);
+  return frameOfRows(writer);
 }
 
 /** Returns a sentence instead if the payload is no list of answers. */
 export function readAnswers(payload: Buffer): Answer[] | string {
-  const reader = new ColumnReader(unpack(payload));
+  const reader = new FlatReader(unpack(payload));
   const answers: Answer[] = [];
   while (reader.hasMore) {
     const operation = reader.text();
@@ -192,8 +192,8 @@ export function readAnswers(payload: Buffer): Answer[] | string {
   return reader.wasSound ? answers : 'a payload that is no list of answers';
 }
 
-function frameOfColumns({ columns }: ColumnWriter): Buffer {
-  return sealFrame(packr.pack(columns, RESERVE_START_SPACE | frameHeadBytes));
+function frameOfRows({ rows }: FlatWriter): Buffer {
+  return sealFrame(packr.pack(rows, RESERVE_START_SPACE | frameHeadBytes));
 }
 
 /** Undefined if the bytes are no msgpack. */

@@ -4,12 +4,12 @@
  */
 
 /** All texts one after another; and all numbers, with the length of each text in its place. */
-export type Columns = readonly [text: string, numbers: readonly number[]];
+export type FlatRows = readonly [text: string, numbers: readonly number[]];
 
 /** Stands for null. No length and no number is negative. */
 const NONE = -1;
 
-export class ColumnWriter {
+export class FlatWriter {
   #text = '';
   readonly #numbers: number[] = [];
 
@@ -23,22 +23,22 @@ export class ColumnWriter {
   }
 
   /** Half a surrogate pair could come back as several characters, and would move every text behind it. */
-  get columns(): Columns {
+  get rows(): FlatRows {
     return [this.#text.toWellFormed(), this.#numbers];
   }
 }
 
 /** Reads the fields in the order in which they were written. Whether they were all there is known at the end, from `wasSound`. */
-export class ColumnReader {
+export class FlatReader {
   readonly #text: string;
   readonly #numbers: readonly unknown[];
   #textAt = 0;
   #numberAt = 0;
   #isSound: boolean;
 
-  /** @param columns as they came over the network */
-  constructor(columns: unknown) {
-    const parts: readonly unknown[] = Array.isArray(columns) ? columns : [];
+  /** @param rows as they came over the network */
+  constructor(rows: unknown) {
+    const parts: readonly unknown[] = Array.isArray(rows) ? rows : [];
     const isSound = parts.length === 2 && typeof parts[0] === 'string' && Array.isArray(parts[1]);
     this.#isSound = isSound;
     this.#text = isSound ? (parts[0] as string) : '';
