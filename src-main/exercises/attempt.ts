@@ -3,7 +3,8 @@ import { majorityOf } from '../consensus/members.ts';
 import type { NodeId, OperationId } from '../consensus/replica.ts';
 import { leaderOf, type Seen } from '../control/live-state.ts';
 import { CALL_FORMS } from '../scenarios/language/calls.ts';
-import { Conditions, type Since } from '../scenarios/performing/conditions.ts';
+import { Conditions, type Recording, type Since } from '../scenarios/performing/conditions.ts';
+import { Happenings } from '../scenarios/performing/happenings.ts';
 import {
   eventId,
   type EventId,
@@ -55,6 +56,7 @@ export class Attempt {
   bug: string | undefined;
   readonly #offers: Exercise['offers'];
   readonly #conditions: Conditions;
+  readonly #happenings: Happenings;
   readonly #happened: TraceEvent[] = [];
   readonly #offered = new Map<string, Offered>();
   /** When a button last did something, which may be no operation. */
@@ -68,16 +70,18 @@ export class Attempt {
     this.#offers = offers;
     const latest = (): Seen => this.#seen;
     const happened = this.#happened;
-    this.#conditions = new Conditions(
-      {
-        get latest() {
-          return latest();
-        },
-        get position() {
-          return happened.length;
-        },
-        eventsSince: (position) => happened.slice(position),
+    const recording: Recording = {
+      get latest() {
+        return latest();
       },
+      get position() {
+        return happened.length;
+      },
+      eventsSince: (position) => happened.slice(position),
+    };
+    this.#happenings = new Happenings(recording);
+    this.#conditions = new Conditions(
+      recording,
       { now: (target) => this.#nodes(target) },
       { areOver: () => this.state.faults.length === 0 },
     );
@@ -107,28 +111,17 @@ export class Attempt {
         return standingOf(this.#offered.get(condition.offer)) === condition.standing;
       case 'offer-gives':
         return this.#offered.get(condition.offer)?.value === condition.value;
-      case 'refuses-to-start': {
-        const nodes = this.#nodes(condition.node);
-        return this.#happened
-          .slice(since.position)
-          .some(
-            (event) =>
-              event.kind === 'process-exited' && event.reason === 'failed' && nodes.includes(event.node),
-          );
+      case 'refuses-to-start':
+      case 'refused-for-log': {
+        const toWhom = condition.kind === 'refuses-to-start' ? whoFailed : whoWasBehind;
+        const nodes = this.#happenings.nodes(condition, since.position, toWhom);
+        return this.#nodes(condition.node).some((node) => nodes.has(node));
       }
       case 'planted':
         return this.bug === condition.bug;
       case 'unanswered': {
         const { invoked, acknowledged, failed, unknown } = this.state.operations;
         return !this.#isAcknowledged && invoked > acknowledged + failed + unknown;
-      }
-      case 'refused-for-log': {
-        const nodes = this.#nodes(condition.node);
-        return this.#happened
-          .slice(since.position)
-          .some(
-            (event) => event.kind === 'refuse' && nodes.includes(event.peer) && BEHIND.test(event.reason),
-          );
       }
       case 'split-vote':
         return isSplit(this.state.nodes);
@@ -199,6 +192,14 @@ export class Attempt {
       .filter(({ id, status }) => id !== leader && status === 'running')
       .map(({ id }) => id);
   }
+}
+
+function whoFailed(event: TraceEvent): NodeId | undefined {
+  return event.kind === 'process-exited' && event.reason === 'failed' ? event.node : undefined;
+}
+
+function whoWasBehind(event: TraceEvent): NodeId | undefined {
+  return event.kind === 'refuse' && BEHIND.test(event.reason) ? event.peer : undefined;
 }
 
 function standingOf(offered: Offered | undefined): OfferStanding | undefined {

@@ -9,6 +9,7 @@ import type { Cast } from './cast.ts';
 import { isConnected } from './connected.ts';
 import { committedTo, leaderOf, type Watched, type Seen } from '../../control/live-state.ts';
 import type { FaultNames } from './fault-names.ts';
+import { Happenings } from './happenings.ts';
 
 /** From when on something counts as having happened. */
 export interface Since {
@@ -38,21 +39,23 @@ type Happening = Extract<
   { kind: 'elected' | 'configuration' | 'campaigns' | 'truncates' | 'refuses' | 'snapshot' }
 >;
 
-/** The sources of the events between two positions that show a {@link Happening}. */
-interface Happened {
-  readonly from: number;
-  to: number;
-  readonly sources: Set<SourceId>;
+/** How the elections since a wait began came about. */
+interface Candidacies {
+  /** Who left its place as a follower last because its own timer had run out. */
+  readonly timedOut: Set<SourceId>;
+  /** The latest winner is one of them. */
+  wonByTimeout: boolean;
 }
 
 export class Conditions {
   readonly #live: Recording;
   readonly #cast: Pick<Cast, 'now'>;
   readonly #names: Pick<FaultNames, 'areOver'>;
-  readonly #happenings = new WeakMap<Happening, Happened>();
+  readonly #happenings: Happenings;
 
   constructor(live: Recording, cast: Pick<Cast, 'now'>, names: Pick<FaultNames, 'areOver'>) {
     this.#live = live;
+    this.#happenings = new Happenings(live);
     this.#cast = cast;
     this.#names = names;
   }
@@ -71,7 +74,7 @@ export class Conditions {
       case 'operations':
         return operations.acknowledged - since.acknowledged >= condition.atLeast;
       case 'elected-by-timeout':
-        return this.#electedByTimeout(since);
+        return this.#happenings.fold(condition, since.position, noCandidacies, noteRole).wonByTimeout;
       case 'two-leaders': {
         const terms = nodes.filter(({ role, status }) => role === 'leader' && status === 'running');
         return new Set(terms.map(({ term }) => term)).size >= 2;
@@ -126,33 +129,12 @@ export class Conditions {
     }
   }
 
-  /** Each event is looked at once: a grader asks after every event of a run. Who `node` is may change, so that is asked each time. */
-  #happened(condition: Happening, { position: from }: Since, node: string | undefined): boolean {
-    let known = this.#happenings.get(condition);
-    if (known?.from !== from)
-      this.#happenings.set(condition, (known = { from, to: from, sources: new Set() }));
-    const { sources } = known;
-    const { position } = this.#live;
-    if (known.to < position) {
-      for (const event of this.#live.eventsSince(known.to))
-        if (shows(event, condition)) sources.add(event.source);
-      known.to = position;
-    }
+  /** Who `node` is may change, so that is asked each time. */
+  #happened(condition: Happening, { position }: Since, node: string | undefined): boolean {
+    const sources = this.#happenings.nodes(condition, position, (event) =>
+      shows(event, condition) ? event.source : undefined,
+    );
     return sources.size > 0 && (node === undefined || this.#ids(node).some((id) => sources.has(id)));
-  }
-
-  /** The last time that the winner left its place as a follower, its own timer had run out. */
-  #electedByTimeout(since: Since): boolean {
-    const events = this.#live.eventsSince(since.position);
-    const at = events.findLastIndex((event) => event.kind === 'role' && event.to === 'leader');
-    const winner = events[at];
-    if (winner === undefined) return false;
-    const stood = events
-      .slice(0, at)
-      .findLast(
-        (event) => event.kind === 'role' && event.source === winner.source && /^follower$/.test(event.from),
-      );
-    return stood?.kind === 'role' && stood.reason.startsWith('election timeout');
   }
 
   #ids(target: string): NodeId[] {
@@ -191,6 +173,19 @@ export class Conditions {
     if (latest === undefined) throw new Refused('Nothing has been recorded yet.');
     return latest.state;
   }
+}
+
+function noCandidacies(): Candidacies {
+  return { timedOut: new Set(), wonByTimeout: false };
+}
+
+function noteRole(candidacies: Candidacies, event: TraceEvent): void {
+  if (event.kind !== 'role') return;
+  const { timedOut } = candidacies;
+  if (event.to === 'leader') candidacies.wonByTimeout = timedOut.has(event.source);
+  if (event.from !== 'follower') return;
+  if (event.reason.startsWith('election timeout')) timedOut.add(event.source);
+  else timedOut.delete(event.source);
 }
 
 function shows(event: TraceEvent, happening: Happening): boolean {

@@ -50,6 +50,16 @@ describe('an objective', () => {
     expect(reasonOf(tooLate)).toMatch(/^That took longer than 2\.1 s\. Next: kill a node\./);
   });
 
+  it('tells a leader whose timer ran out from one that was told to stand', async () => {
+    const byTimeout = anExercise(objective('did: kill', 'when: leader elected by timeout'));
+    const elected = { wait: 'leader elected' };
+    expect(verdictsOf(await played(byTimeout, { kill: 'leader' }, elected))).toEqual(['met']);
+    const handedOver = await played(byTimeout, { kill: 'follower' }, { transfer: 'follower' }, elected);
+    expect(reasonOf(handedOver)).toMatch(
+      /^Still to come: “leader elected by timeout”\. Now n\d leads term 2;/,
+    );
+  });
+
   it('takes back an act that was refused', async () => {
     const released = anExercise(objective('did: campaign', 'when: a leader, for: 1s'));
     const graded = await played(

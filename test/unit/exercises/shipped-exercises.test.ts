@@ -1,7 +1,8 @@
 /** Every shipped exercise can be solved, and only by doing what it asks for. `lab exercise check all` does it on more seeds. */
 import { describe, expect, it } from 'vitest';
-import { shippedExercises } from '../../../src-main/exercises/exercise.ts';
+import { shippedExercise, shippedExercises } from '../../../src-main/exercises/exercise.ts';
 import { prove } from '../../../src-main/exercises/proof.ts';
+import { played } from './an-exercise.ts';
 
 describe('shipped exercises', () => {
   const simulated = shippedExercises().filter(({ engines }) => engines.includes('simulation'));
@@ -19,4 +20,20 @@ describe('shipped exercises', () => {
     },
     120_000,
   );
+});
+
+describe('The duel', () => {
+  it('says that it is over when a proposer wins before the ballots have risen', async () => {
+    const put = (value: string, node: string) => ({
+      put: { key: 'colour', value, node, only: true, awaited: false },
+    });
+    const { objectives } = await played(
+      shippedExercise('duel'),
+      { options: { backOffMs: 400 } },
+      put('red', 'n1'),
+      put('green', 'n2'),
+      { after: '20s', say: 'Both are through' },
+    );
+    expect(objectives[0]?.reason).toContain('One of them got through, so this duel is over.');
+  });
 });
