@@ -3,6 +3,7 @@ export * from './bridge.ts';
 export type * from '../trace/model/commands.ts';
 export * from './contract.ts';
 export * from './exercise-shown.ts';
+export * from './limits.ts';
 export type * from '../trace/model/live-snapshot.ts';
 export type * from '../trace/model/ballot-answers.ts';
 export type * from '../trace/model/ballots.ts';

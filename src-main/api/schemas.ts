@@ -12,7 +12,7 @@ import {
   SCENARIO_CHARS_MAX,
   SETTINGS_CHARS_MAX,
   WORKSHOP_CHARS_MAX,
-} from './contract.ts';
+} from './limits.ts';
 
 // zod's probe for `eval` would violate the window's content security policy.
 z.config({ jitless: true });

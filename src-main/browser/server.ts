@@ -5,7 +5,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import type { AddressInfo } from 'node:net';
 import { pipeline } from 'node:stream/promises';
 import { WebSocketServer } from 'ws';
-import { CALL_BYTES_MAX } from '../api/contract.ts';
+import { CALL_BYTES_MAX } from '../api/limits.ts';
 import { formatLink, parseLink } from '../api/links.ts';
 import { commandText } from '../runtime/started-as.ts';
 import { createLab, type Lab } from '../lab/lab.ts';

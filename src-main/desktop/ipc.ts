@@ -3,7 +3,7 @@
  * then checks its form.
  */
 import type { IpcMainEvent, IpcMainInvokeEvent, WebContents } from 'electron';
-import { CALL_BYTES_MAX, REPORT_BYTES_MAX } from '../api/contract.ts';
+import { CALL_BYTES_MAX, REPORT_BYTES_MAX } from '../api/limits.ts';
 import { reasonOf } from '../runtime/reason.ts';
 import { channels, type Reply, type SnapshotMessage } from './channels.ts';
 import { isOurs } from './app-scheme.ts';
