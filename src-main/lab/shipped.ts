@@ -2,7 +2,7 @@
 import type { ProfileSummary, ScenarioSummary } from '../api/contract.ts';
 import type { PublishedCurves } from '../experiments/model/results.ts';
 import { listProfiles } from '../scenarios/profile.ts';
-import { bugScenarios, shippedScenarios, type ShippedScenario } from '../scenarios/scenario.ts';
+import { shippedHeads, type ScenarioHead } from '../scenarios/scenario.ts';
 import { publication, publications } from '../experiments/trials/published.ts';
 import { PROTOCOL_IDS } from '../trace/model/protocols.ts';
 
@@ -22,21 +22,21 @@ let scenarios: ScenarioSummary[] | undefined;
 /** Scenarios of planted bugs are titled by what happens in them: their names would say what there is to find. */
 export function scenarioSummaries(): ScenarioSummary[] {
   scenarios ??= [
-    ...shippedScenarios(),
-    ...bugScenarios().sort((a, b) => protocolRank(a) - protocolRank(b)),
-  ].map(({ name, scenario }) => ({
+    ...shippedHeads(''),
+    ...shippedHeads('bugs/').sort((a, b) => protocolRank(a) - protocolRank(b)),
+  ].map(({ name, group, title, description, cluster: { nodes, profile } }) => ({
     name,
-    group: scenario.group,
-    title: scenario.title,
-    description: scenario.description,
-    nodes: scenario.cluster.nodes,
-    profile: scenario.cluster.profile,
+    group,
+    title,
+    description,
+    nodes,
+    profile,
   }));
   return scenarios;
 }
 
-function protocolRank({ scenario }: ShippedScenario): number {
-  return PROTOCOL_IDS.indexOf(scenario.cluster.protocol ?? 'raft');
+function protocolRank({ cluster }: ScenarioHead): number {
+  return PROTOCOL_IDS.indexOf(cluster.protocol ?? 'raft');
 }
 
 /** Curves that others have published. */

@@ -17,7 +17,7 @@ import { expectationForm } from './language/expectation.ts';
 import { flawOfProtocol } from './language/protocol-flaws.ts';
 import { areLeftOpen, everyStep, stepSchema, type ScenarioStep } from './language/step.ts';
 import { resourceFolder } from '../runtime/resources.ts';
-import { FileError } from './text-file.ts';
+import { FileError, readText } from './text-file.ts';
 import { readKeptYaml, readYaml, readYamlFile, type ReadYaml } from './yaml-file.ts';
 
 const protocolIds = Object.keys(PROTOCOLS) as [ProtocolId, ...ProtocolId[]];
@@ -181,6 +181,24 @@ export function shippedScenarios(): ShippedScenario[] {
  */
 export function bugScenarios(): ShippedScenario[] {
   return namesIn('bugs/').map(shippedAs);
+}
+
+/** What a list shows of a scenario. */
+const headSchema = z
+  .object(scenarioSchema.shape)
+  .pick({ title: true, description: true, group: true, cluster: true });
+
+export interface ScenarioHead extends z.infer<typeof headSchema> {
+  readonly name: string;
+}
+
+/** Shipped files say their steps last, and those are most of the work of reading them: the lab answers nobody meanwhile. */
+export function shippedHeads(within: 'bugs/' | ''): ScenarioHead[] {
+  return namesIn(within).map((name) => {
+    const file = path.join(scenarioFolder(), `${name}.yaml`);
+    const [head = ''] = readText(file).split(/^steps:/m, 1);
+    return { name, ...readKeptYaml(file, head, headSchema) };
+  });
 }
 
 function namesIn(within: 'bugs/' | ''): string[] {

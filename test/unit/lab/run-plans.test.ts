@@ -4,6 +4,7 @@ import { parseCall } from '../../../src-main/api/schemas.ts';
 import { planRun, planScenario } from '../../../src-main/lab/run-plans.ts';
 import { scenarioSummaries } from '../../../src-main/lab/shipped.ts';
 import { readProfile } from '../../../src-main/scenarios/profile.ts';
+import { bugScenarios, shippedScenarios } from '../../../src-main/scenarios/scenario.ts';
 
 describe('a scenario of the list', () => {
   const listed = scenarioSummaries();
@@ -17,6 +18,14 @@ describe('a scenario of the list', () => {
       bug: 'ballot-reused',
       header: { protocol: 'paxos' },
     });
+  });
+
+  it('is listed as its whole file says, though only its head is read', () => {
+    const whole = [...shippedScenarios(), ...bugScenarios()].map(({ name, scenario }) => {
+      const { group, title, description, cluster } = scenario;
+      return { name, group, title, description, nodes: cluster.nodes, profile: cluster.profile };
+    });
+    expect(new Set(listed)).toEqual(new Set(whole));
   });
 
   it('has a title that no other has, and that does not name a bug', () => {
