@@ -39,7 +39,7 @@ function findChromium(): ChromiumFound {
 export default async function setup(project: TestProject): Promise<() => void> {
   await ensureBuilt(root, say);
   const displays = await Promise.all(Array.from({ length: DISPLAYS }, startDisplay));
-  const runtime = await provisionRuntime(say);
+  const runtime = await provisionRuntime(say, project.name === 'bench' ? 'benchmarks' : 'tests');
   const shared = mkdtempSync(path.join(os.tmpdir(), 'quorum-lab-e2e-shared-'));
   project.provide('shared', shared);
   project.provide('chromium', findChromium());

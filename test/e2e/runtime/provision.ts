@@ -5,7 +5,7 @@
 import path from 'node:path';
 import { downloadElectron, findElectron } from '../../../src-main/desktop/launcher/electron-binary.ts';
 import { PACKAGED_ELECTRON_VERSION, providePackagedElectron } from './packaged-electron.ts';
-import { provideSqliteBinding } from './sqlite.ts';
+import { provideSqliteBinding, type Purpose } from './sqlite.ts';
 
 export type TestRuntime =
   | {
@@ -17,9 +17,12 @@ export type TestRuntime =
     }
   | { readonly available: false; readonly reason: string };
 
-const repository = path.resolve(import.meta.dirname, '../../..');
+const root = path.resolve(import.meta.dirname, '../../..');
 
-export async function provisionRuntime(say: (line: string) => void, root = repository): Promise<TestRuntime> {
+export async function provisionRuntime(
+  say: (line: string) => void,
+  purpose: Purpose = 'tests',
+): Promise<TestRuntime> {
   const official = findElectron(root) ?? (await downloadElectron(root, say));
   if (official.found)
     return {
@@ -33,7 +36,7 @@ export async function provisionRuntime(say: (line: string) => void, root = repos
   }
   say(`${official.reason}; taking Electron ${PACKAGED_ELECTRON_VERSION} from the npm registry instead`);
   try {
-    const binding = await provideSqliteBinding(root, say);
+    const binding = await provideSqliteBinding(root, purpose, say);
     const executable = await providePackagedElectron(binding, say);
     return {
       available: true,

@@ -16,8 +16,14 @@ const EXPERIMENTAL = [
   'NODE_API_EXPERIMENTAL_NOGC_ENV_OPT_OUT',
 ];
 
-/** These come after the recipe's own switches, whose best code takes nearly twice as long to compile; no test is timed. */
-const QUICKLY = { CFLAGS: '-O1', CXXFLAGS: '-O1 -fno-lto', LDFLAGS: '-fno-lto' };
+/** Benchmarks need the recipe's best code. It takes nearly twice as long to compile, and no test is timed. */
+export type Purpose = 'tests' | 'benchmarks';
+
+/** These come after the recipe's own switches. */
+const SWITCHES: Record<Purpose, Record<string, string>> = {
+  tests: { CFLAGS: '-O1', CXXFLAGS: '-O1 -fno-lto', LDFLAGS: '-fno-lto' },
+  benchmarks: {},
+};
 
 /** Node's headers: beside the Node that npm provided, else beside the one that runs this. */
 async function headersFolder(root: string): Promise<string> {
@@ -33,31 +39,41 @@ async function headersFolder(root: string): Promise<string> {
 }
 
 /** Path of the built binding. Takes a minute the first time; needs python3, make and a C++ compiler. */
-export async function provideSqliteBinding(root: string, say: (line: string) => void): Promise<string> {
+export async function provideSqliteBinding(
+  root: string,
+  purpose: Purpose,
+  say: (line: string) => void,
+): Promise<string> {
   const source = path.join(root, 'node_modules/better-sqlite3');
   const { version } = JSON.parse(await readFile(path.join(source, 'package.json'), 'utf8')) as {
     version: string;
   };
-  const folder = await cached(`better-sqlite3-${version}-node-api-9-${process.arch}`, async (unfinished) => {
-    say(`building better-sqlite3 ${version} for Node-API 9 (about a minute)`);
-    const work = path.join(unfinished, 'source');
-    await cp(source, work, {
-      recursive: true,
-      dereference: true,
-      filter: (file) => !file.includes('prebuilds'),
-    });
-    const gyp = path.join(work, 'binding.gyp');
-    const recipe = await readFile(gyp, 'utf8');
-    if (!recipe.includes(WANTED))
-      throw new Error(`better-sqlite3 ${version} no longer says ${WANTED} in binding.gyp`);
-    await writeFile(gyp, recipe.replace(WANTED, EXPERIMENTAL.map((define) => `'${define}'`).join(', ')));
-    const nodeGyp = path.join(root, 'node_modules/node-gyp/bin/node-gyp.js');
-    await runCommand(
-      process.execPath,
-      [nodeGyp, 'rebuild', '--release', '--force_build=1', `--nodedir=${await headersFolder(root)}`],
-      { cwd: work, env: { ...process.env, ...QUICKLY, NODE_PATH: path.join(root, 'node_modules') } },
-    );
-    await rename(path.join(work, 'build/Release', BINDING), path.join(unfinished, BINDING));
-  });
+  const folder = await cached(
+    `better-sqlite3-${version}-node-api-9-${process.arch}-for-${purpose}`,
+    async (unfinished) => {
+      say(`building better-sqlite3 ${version} for Node-API 9 (about a minute)`);
+      const work = path.join(unfinished, 'source');
+      await cp(source, work, {
+        recursive: true,
+        dereference: true,
+        filter: (file) => !file.includes('prebuilds'),
+      });
+      const gyp = path.join(work, 'binding.gyp');
+      const recipe = await readFile(gyp, 'utf8');
+      if (!recipe.includes(WANTED))
+        throw new Error(`better-sqlite3 ${version} no longer says ${WANTED} in binding.gyp`);
+      await writeFile(gyp, recipe.replace(WANTED, EXPERIMENTAL.map((define) => `'${define}'`).join(', ')));
+      const nodeGyp = path.join(root, 'node_modules/node-gyp/bin/node-gyp.js');
+      await runCommand(
+        process.execPath,
+        [nodeGyp, 'rebuild', '--release', '--force_build=1', `--nodedir=${await headersFolder(root)}`],
+        {
+          cwd: work,
+          env: { ...process.env, ...SWITCHES[purpose], NODE_PATH: path.join(root, 'node_modules') },
+        },
+      );
+      await rename(path.join(work, 'build/Release', BINDING), path.join(unfinished, BINDING));
+    },
+  );
   return path.join(folder, BINDING);
 }
