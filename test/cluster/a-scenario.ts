@@ -63,6 +63,8 @@ const TIMED_PER_SECOND = 30;
 /**
  * A scenario whose clients pause. Those of the file may never do, and take all the processors that there are, so that scenarios would wait for each
  * other; `npm run campaign:scenarios` runs the files as they are. Clients that are to outbid each other go on without a pause.
+ *
+ * @param perSecond takes the place of a rate at the top of the file; unless said, it depends on whether any step counts operations
  */
 export function paced(
   text: string,

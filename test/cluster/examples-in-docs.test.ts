@@ -48,6 +48,7 @@ function writeFiles(folder: string, text: string, commands: readonly string[]): 
   const names = new Set(commands.flatMap((command) => command.match(/\b[\w-]+\.yaml\b/g) ?? []));
   const [, shown] = /^```yaml\n((?:#.*\n)?format: [^]*?)^```$/m.exec(text) ?? [];
   const steady = shown?.replace('workload: { clients: 4 }', 'workload: { clients: 4, perSecond: 30 }');
+  if (steady?.includes('quorum-lab/experiment') === true) expect(steady).toContain('perSecond');
   for (const name of names) writeFileSync(path.join(folder, name), steady ?? '');
   for (const name of ['random', 'leader-crash'])
     writeFileSync(path.join(folder, `paced-${name}.yml`), paced(shippedScenario(name).text));
