@@ -3,7 +3,7 @@ import path from 'node:path';
 import tailwindcss from '@tailwindcss/vite';
 import vue from '@vitejs/plugin-vue';
 import { defineConfig } from 'electron-vite';
-import type { Plugin } from 'vite';
+import { build, type Plugin } from 'vite';
 
 const root = import.meta.dirname;
 const source = (file: string) => path.join(root, file);
@@ -35,6 +35,40 @@ const entries = {
   'split-votes': source('src-main/experiments/split-votes/worker.ts'),
 };
 
+/** Every run starts them, and somebody waits for it. */
+const STARTED_OFTEN: readonly (keyof typeof entries)[] = [
+  'node',
+  'load',
+  'recorder',
+  'reader',
+  'checker',
+  'audit',
+  'writer',
+];
+
+/** Bundles each once more by itself: finding and linking the chunks that it shares with others takes a quarter of its start. */
+function withoutSharedChunks(names: readonly string[]): Plugin {
+  return {
+    name: 'without-shared-chunks',
+    async writeBundle({ dir = '' }) {
+      for (const name of names) {
+        await build({
+          configFile: false,
+          logLevel: 'warn',
+          publicDir: false,
+          build: {
+            ssr: path.join(dir, `${name}.js`),
+            target: NODE,
+            outDir: dir,
+            emptyOutDir: false,
+            rolldownOptions: { output: { entryFileNames: '[name].js', chunkFileNames: `${name}-[hash].js` } },
+          },
+        });
+      }
+    },
+  };
+}
+
 /** Fonts come through style sheets, of whose packages the bundler lists no licence. */
 function fontLicences(): Plugin {
   const fonts = ['inter', 'jetbrains-mono'];
@@ -54,6 +88,7 @@ function fontLicences(): Plugin {
 
 export default defineConfig({
   main: {
+    plugins: [withoutSharedChunks(STARTED_OFTEN)],
     build: {
       target: NODE,
       // Children would look for the hundred files of some and compile them anew at each start, and an installed lab needs better-sqlite3 alone.
