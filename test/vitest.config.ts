@@ -76,6 +76,8 @@ export default defineConfig({
           exclude: [alone],
           maxWorkers: FILES_AT_ONCE,
           sequence: { groupOrder: 2 },
+          // Loading the lab's sources anew costs each file half a second.
+          isolate: false,
           // Counts the tests that are marked as concurrent.
           maxConcurrency: 2,
           ...onProcesses,
