@@ -20,7 +20,7 @@ export type WireRequest = Omit<Request, 'client' | 'cause'> & {
   readonly invokeSeq: number;
 };
 
-/** Some messages of Paxos say of each entry in which ballot it was accepted. */
+/** All that travels of the `entries` of a message. Some of Paxos say of each in which ballot it was accepted. */
 type WireEntry = Entry & { readonly ballot?: Term };
 
 const idBytes = 20;
