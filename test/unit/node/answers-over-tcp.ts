@@ -1,5 +1,3 @@
-import { createServer } from 'node:net';
-import type { AddressInfo } from 'node:net';
 import { onTestFinished } from 'vitest';
 import { ProcessClock } from '../../../src-main/node/client/process-clock.ts';
 import { ClientSession } from '../../../src-main/node/client/session.ts';
@@ -8,17 +6,10 @@ import type { PeerAddress } from '../../../src-main/node/node-messages.ts';
 import { TcpNetwork } from '../../../src-main/node/transport/tcp-network.ts';
 import { JournalRecorder } from './fake-ports.ts';
 import type { Journal } from './fake-ports.ts';
+import { freePort } from './free-port.ts';
 import { answerTo, type Call, type Script, type SessionChanges } from './scripted-answers.ts';
 
 const secret = new Uint8Array(32).fill(3);
-
-async function freePort(): Promise<number> {
-  const server = createServer();
-  await new Promise<void>((resolve) => server.listen({ host: '127.0.0.1', port: 0 }, resolve));
-  const { port } = server.address() as AddressInfo;
-  await new Promise((resolve) => server.close(resolve));
-  return port;
-}
 
 interface Changes extends SessionChanges {
   /** The first of the nodes are in the address book, the others not yet. */

@@ -4,7 +4,8 @@ import { frameOf } from '../../../src-main/node/transport/frame.ts';
 import { ConnectorHandshake } from '../../../src-main/node/transport/handshake.ts';
 import { OutgoingLink } from '../../../src-main/node/transport/outgoing-link.ts';
 import { message } from './fake-ports.ts';
-import { freePort, linkReasons, open, pair, post, secret, startNode, until } from './tcp-pair.ts';
+import { freePort } from './free-port.ts';
+import { linkReasons, open, pair, post, secret, startNode, until } from './tcp-pair.ts';
 import type { NodePlan } from './tcp-pair.ts';
 
 afterEach(() => {

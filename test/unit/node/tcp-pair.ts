@@ -1,20 +1,11 @@
 /** Networks of two nodes in one process, connected over TCP. */
-import { createServer } from 'node:net';
-import type { AddressInfo } from 'node:net';
 import type { Envelope, Request } from '../../../src-main/node/host/ports.ts';
 import { TcpNetwork } from '../../../src-main/node/transport/tcp-network.ts';
 import { JournalRecorder, message } from './fake-ports.ts';
+import { freePort } from './free-port.ts';
 
 export const secret = new Uint8Array(32).fill(9);
 export const open: { end(reason: string): void }[] = [];
-
-export async function freePort(): Promise<number> {
-  const server = createServer();
-  await new Promise<void>((resolve) => server.listen({ host: '127.0.0.1', port: 0 }, resolve));
-  const { port } = server.address() as AddressInfo;
-  await new Promise((resolve) => server.close(resolve));
-  return port;
-}
 
 export interface TestNode {
   readonly network: TcpNetwork;
