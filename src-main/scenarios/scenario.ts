@@ -183,7 +183,7 @@ export function bugScenarios(): ShippedScenario[] {
   return namesIn('bugs/').map(shippedAs);
 }
 
-/** What a list shows of a scenario. */
+/** The fields of a scenario that a list shows. */
 const headSchema = z
   .object(scenarioSchema.shape)
   .pick({ title: true, description: true, group: true, cluster: true });

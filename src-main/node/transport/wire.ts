@@ -1,5 +1,5 @@
 /**
- * What stands in the payloads once the handshake is done. Peers: `u32 incarnation, f64 seq, f64 sentNs, msgpack [type, term, body, entries?]`;
+ * The form of payloads once the handshake is done. Peers: `u32 incarnation, f64 seq, f64 sentNs, msgpack [type, term, body, entries?]`;
  * incarnation and number name the message's send event, which was recorded at `sentNs`. Clients: requests one way and answers the other, many in a
  * frame. Log entries, requests and answers travel as flat rows.
  */

@@ -41,7 +41,7 @@ type Happening = Extract<
 
 /** How the elections since a wait began came about. */
 interface Candidacies {
-  /** Who left its place as a follower last because its own timer had run out. */
+  /** Nodes whose latest candidacy began with their own timeout. */
   readonly timedOut: Set<SourceId>;
   /** The latest winner is one of them. */
   wonByTimeout: boolean;
@@ -129,7 +129,7 @@ export class Conditions {
     }
   }
 
-  /** Who `node` is may change, so that is asked each time. */
+  /** The name `node` is looked up each time, because a name such as `leader` moves on. */
   #happened(condition: Happening, { position }: Since, node: string | undefined): boolean {
     const sources = this.#happenings.nodes(condition, position, (event) =>
       shows(event, condition) ? event.source : undefined,

@@ -1,9 +1,9 @@
-/** What has happened since a wait began. Each event is looked at once for each condition: a grader asks after every event of a run. */
+/** The events since a wait began, folded. Each event is looked at once for each condition: a grader asks after every event of a run. */
 import type { NodeId } from '../../consensus/replica.ts';
 import type { Watched } from '../../control/live-state.ts';
 import type { TraceEvent } from '../../trace/model/events.ts';
 
-/** What the events between two positions came to. */
+/** The fold of the events between two positions. */
 interface Folded {
   readonly from: number;
   to: number;
@@ -18,7 +18,7 @@ export class Happenings {
     this.#recording = recording;
   }
 
-  /** What `take` has made of the events from the position `from` on. One condition always comes with the same `begin` and `take`. */
+  /** Folds the events from the position `from` on with `take`. One condition always comes with the same `begin` and `take`. */
   fold<T>(condition: object, from: number, begin: () => T, take: (value: T, event: TraceEvent) => void): T {
     let known = this.#folded.get(condition);
     if (known?.from !== from) this.#folded.set(condition, (known = { from, to: from, value: begin() }));
