@@ -27,8 +27,10 @@ interface Stage {
   readonly needs?: string;
   /** Its children start from the build that it needs, in half the time; without that build it runs them from the sources. */
   readonly fromBuild?: true;
-  /** The stage runs beside all others and gives way to the tests; what it says comes when it is over. */
+  /** The stage runs beside all others; what it says comes when it is over. */
   readonly beside?: true;
+  /** It gets only the processor time that the tests leave over: nobody waits for it for minutes. */
+  readonly givesWay?: true;
 }
 
 interface Outcome {
@@ -60,6 +62,7 @@ const stages: readonly Stage[] = [
     commands: [[process.execPath, 'test/e2e/runtime/provision.ts']],
     needs: 'build',
     beside: true,
+    givesWay: true,
   },
   {
     name: 'lint',
@@ -68,6 +71,7 @@ const stages: readonly Stage[] = [
       [bin('oxfmt'), '--check'],
     ],
     beside: true,
+    givesWay: true,
   },
   {
     name: 'types',
@@ -78,6 +82,7 @@ const stages: readonly Stage[] = [
       [bin('vue-tsc'), '--noEmit', '-p', 'src-renderer'],
     ],
     beside: true,
+    givesWay: true,
   },
   { name: 'unit', ...vitest('unit*') },
   { name: 'cluster', ...vitest('cluster*'), needs: 'build', fromBuild: true },
@@ -89,8 +94,8 @@ const none = (): Tally => ({ passed: 0, failed: [], skipped: [] });
 
 /** @param said takes what a command beside the tests says; without it, that is shown at once */
 function run(
-  command: string,
-  args: readonly string[],
+  { givesWay }: Stage,
+  [command, ...args]: Stage['commands'][number],
   environment: Readonly<Record<string, string>>,
   said?: string[],
 ): Promise<number> {
@@ -103,7 +108,7 @@ function run(
     });
     for (const stream of [child.stdout, child.stderr])
       stream?.setEncoding('utf8').on('data', (text: string) => said?.push(text));
-    if (said !== undefined && child.pid !== undefined) giveWay(child.pid);
+    if (givesWay && child.pid !== undefined) giveWay(child.pid);
     child.once('error', (error) => {
       console.error(`${command} could not be started: ${error.message}. Run 'npm ci' first.`);
       resolve(1);
@@ -136,8 +141,7 @@ async function runStage(stage: Stage, needed: Outcome | undefined): Promise<Outc
     QUORUM_LAB_PICTURES: 'none',
     ...(stage.fromBuild && isReady ? { QUORUM_LAB_CHILDREN: path.join(root, 'out/main') } : {}),
   };
-  for (const [command, ...args] of stage.commands)
-    code = (await run(command, args, environment, said)) || code;
+  for (const command of stage.commands) code = (await run(stage, command, environment, said)) || code;
   const tally = readTally(tallyFile);
   const unfit = inCi && tally.skipped.length > 0;
   const state = code === 0 && tally.failed.length === 0 && !unfit ? 'passed' : 'failed';
