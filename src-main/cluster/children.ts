@@ -1,5 +1,4 @@
 /** Where the entry files of the lab's child processes are: the one place that knows sources from bundle. */
-import { existsSync } from 'node:fs';
 import path from 'node:path';
 
 export type ChildKind =
@@ -32,13 +31,12 @@ const SOURCES: Record<ChildKind, string> = {
 const runsFromSource = import.meta.filename.endsWith('.ts');
 
 /**
- * Absolute path of the file to fork. In the desktop build all entries lie side by side, chunks in a folder below. `QUORUM_LAB_CHILDREN` names the
+ * Absolute path of the file to fork. In the desktop build all entries and chunks lie side by side. `QUORUM_LAB_CHILDREN` names the
  * folder of a build whose children a lab takes that runs from the sources: they start in half the time, and `npm test` starts a thousand.
  */
 export function childEntry(kind: ChildKind): string {
   const built = process.env['QUORUM_LAB_CHILDREN'];
   if (runsFromSource && built) return path.join(built, `${kind}.js`);
   if (runsFromSource) return path.resolve(import.meta.dirname, SOURCES[kind]);
-  const beside = path.join(import.meta.dirname, `${kind}.js`);
-  return existsSync(beside) ? beside : path.resolve(import.meta.dirname, '..', `${kind}.js`);
+  return path.join(import.meta.dirname, `${kind}.js`);
 }
