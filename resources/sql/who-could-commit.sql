@@ -80,7 +80,7 @@ SELECT c.pos, c.at_ns, (
 ) AS leader FROM change c;
 CREATE INDEX temp.able_by_pos ON able (pos, leader);
 
--- When a leader was lost, who it was, and when one could commit again. What it committed after that was under way: it moves the loss.
+-- When a leader was lost, who it was, and when one could commit again; and what was committed meanwhile all the same.
 CREATE TEMP TABLE loss AS
 WITH lost AS (
   SELECT a.pos, a.at_ns, b.leader, (SELECT min(n.pos) FROM able n WHERE n.pos > a.pos AND n.leader IS NOT NULL) AS back_pos

@@ -30,6 +30,8 @@ export class LeaderlessClock {
   #lost: NodeId | null = null;
   /** Since when the lost leader has a quorum again, and something to commit with it. */
   #regainedNs: Nanoseconds | null = null;
+  /** The longest time that the lost leader ended with a commit while it still seemed lost. */
+  #longest: { readonly fromNs: Nanoseconds; readonly toNs: Nanoseconds } | null = null;
   /** Last entry that the leader created, and how far it has committed. */
   #created: LogIndex = 0;
   #committed: LogIndex = 0;
@@ -107,6 +109,7 @@ export class LeaderlessClock {
     if (this.#regainedNs !== null) this.#interrupted(this.#regainedNs, 'quorum');
     this.#sinceNs = atNs;
     this.#lost = leader;
+    this.#longest = null;
   }
 
   /** The next commit is due to this election, even if the lost leader makes it. */
@@ -114,6 +117,7 @@ export class LeaderlessClock {
     if (this.#regainedNs !== null) this.#interrupted(this.#regainedNs, 'quorum');
     this.#lost = null;
     this.#regainedNs = null;
+    this.#longest = null;
     this.#created = 0;
     this.#committed = 0;
   }
@@ -128,15 +132,28 @@ export class LeaderlessClock {
     if (this.#sinceNs === null) return;
     if (this.#regainedNs !== null) this.#interrupted(atNs, 'commit');
     else if (this.#ability.leader === null) {
-      // This leader could commit after all: answers were under way when its quorum was lost.
+      // This leader could commit after all: answers were under way when its quorum was lost, or the fault is over and not yet on record as over.
+      if (leader === this.#lost && atNs - this.#sinceNs > this.#longestNs)
+        this.#longest = { fromNs: this.#sinceNs, toNs: atNs };
       this.#sinceNs = atNs;
       this.#lost = leader;
     }
   }
 
+  get #longestNs(): Nanoseconds {
+    return this.#longest === null ? 0 : this.#longest.toNs - this.#longest.fromNs;
+  }
+
+  /** Of the times between the loss, the commits since and the end, the longest is the one in which the fault acted. */
   #interrupted(toNs: Nanoseconds, endedBy: 'commit' | 'quorum'): void {
-    if (this.#sinceNs !== null)
-      this.#interruptions.push({ leader: this.#lost, fromNs: this.#sinceNs, toNs, endedBy });
+    const leader = this.#lost;
+    const fromNs = this.#sinceNs;
+    if (fromNs !== null)
+      this.#interruptions.push(
+        this.#longest !== null && this.#longestNs > toNs - fromNs
+          ? { leader, ...this.#longest, endedBy: 'commit' }
+          : { leader, fromNs, toNs, endedBy },
+      );
     this.#sinceNs = null;
     this.#regainedNs = null;
     this.#lost = null;
