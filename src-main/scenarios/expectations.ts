@@ -17,6 +17,8 @@ export interface Outcome {
   readonly faults: readonly FaultRow[];
   /** Faults by the names that steps gave them. */
   readonly named: Readonly<Record<string, readonly FaultId[]>>;
+  /** When each of those began to end. */
+  readonly mending: ReadonlyMap<FaultId, Nanoseconds>;
   /** What the disks held when all was over. */
   readonly audit: Audited;
   /** Acknowledged writes; null where nobody can say. */
@@ -168,11 +170,11 @@ function within(
 }
 
 /** When faults of that name acted. */
-function stretchesOf(name: string, { faults, named, durationNs }: Outcome): Stretch[] {
+function stretchesOf(name: string, { faults, named, mending, durationNs }: Outcome): Stretch[] {
   const ids = named[name] ?? [];
   return faults
     .filter(({ id }) => ids.includes(id))
-    .map(({ fromNs, toNs }) => ({ fromNs, toNs: toNs ?? durationNs }));
+    .map(({ id, fromNs }) => ({ fromNs, toNs: mending.get(id) ?? durationNs }));
 }
 
 function isIn(stretches: readonly Stretch[], atNs: Nanoseconds): boolean {
