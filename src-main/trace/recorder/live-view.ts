@@ -83,23 +83,28 @@ export class LiveView implements RecordingListener {
     if (this.#votes.length > 2 * VOTES_MAX) this.#votes = this.#votes.slice(-VOTES_MAX);
   }
 
-  /** What it knows at the live edge; what has grown too old is forgotten. */
+  /**
+   * What it knows at the live edge; what has grown too old is forgotten.
+   * @param reachedNs nothing more happened until then: the edge stands still while no node runs, and rates and operations must not
+   */
   snapshot(
     atNs: Nanoseconds,
+    reachedNs: Nanoseconds,
   ): Pick<LiveSnapshot, 'links' | 'votes' | 'notable' | 'waits' | 'operations' | 'timerLatenessMsMax'> {
+    const nowNs = Math.max(atNs, reachedNs);
     this.#votes = this.#votes.filter((copy) => (copy.sentNs ?? 0) > atNs - VOTES_NS).slice(-VOTES_MAX);
     this.#lateness = this.#lateness.filter((one) => one.atNs > atNs - LATENESS_NS);
     let latestNs: Nanoseconds | null = null;
     for (const { lateNs } of this.#lateness) latestNs = Math.max(latestNs ?? 0, lateNs);
     return {
-      links: this.#rates(atNs),
+      links: this.#rates(nowNs),
       votes: this.#votes.map(messageRow).filter((row): row is MessageRow => row !== undefined),
       notable: [...this.#notable],
       waits: this.#waits.map(({ event, acknowledged }) => ({
         event,
         acknowledged: this.#acknowledged - acknowledged,
       })),
-      operations: this.#operationBuckets(atNs),
+      operations: this.#operationBuckets(nowNs),
       timerLatenessMsMax: latestNs === null ? null : latestNs / 1e6,
     };
   }
@@ -122,13 +127,14 @@ export class LiveView implements RecordingListener {
       this.#lateness = this.#lateness.filter((one) => one.atNs > atNs - LATENESS_NS);
   }
 
-  #rates(atNs: Nanoseconds): LiveSnapshot['links'] {
-    const oldest = Math.floor(atNs / RATE_SLOT_NS) - RATE_SLOTS;
+  /** Whole slots alone count: with the one that is still filling, the second would be up to a tenth too short. */
+  #rates(nowNs: Nanoseconds): LiveSnapshot['links'] {
+    const filling = Math.floor(nowNs / RATE_SLOT_NS);
     const rates: LiveSnapshot['links'] = [];
     for (const { from, to, slots } of this.#links.values()) {
-      forgetBelow(slots, oldest + 1);
+      forgetBelow(slots, filling - RATE_SLOTS);
       let perSecond = 0;
-      for (const count of slots.values()) perSecond += count;
+      for (const [slot, count] of slots) if (slot < filling) perSecond += count;
       rates.push({ from, to, perSecond });
     }
     return rates;

@@ -172,7 +172,7 @@ class Recorder {
       runId: this.#runId,
       atNs: recording.newestNs,
       state: recording.keyframes.state,
-      ...this.#view.snapshot(recording.newestNs),
+      ...this.#view.snapshot(recording.newestNs, recording.reachedNs),
       elections: recording.elections.rows().slice(-ELECTIONS_MAX),
       leaderless: recording.elections.leaderless().slice(-ELECTIONS_MAX),
       events: recording.events,

@@ -21,7 +21,7 @@ const { width, height } = useElementSize(room);
 const asTable = ref(false);
 const shown = useOperationWindow();
 
-/** The last whole bucket before the cursor: the one at a live edge is still filling. */
+/** The last whole bucket before the cursor. */
 const last = computed(
   () => shown.value.buckets.findLast((bucket) => bucket.toNs <= shown.value.atNs) ?? null,
 );

@@ -4,7 +4,6 @@ import type { LinkName } from '../../../src-main/api/index.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useDisplayedStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { useFaultsStore } from '../faults/faults-store.ts';
 
 const RATES_MS_MIN = 500;
 const NONE: ReadonlyMap<LinkName, number> = new Map();
@@ -14,7 +13,6 @@ export function useLinkRates(): Readonly<Ref<ReadonlyMap<LinkName, number>>> {
   const run = useRunStore();
   const cursor = useCursorStore();
   const displayed = useDisplayedStore();
-  const faults = useFaultsStore();
   const rates = shallowRef(NONE);
   let atMs = 0;
 
@@ -25,9 +23,8 @@ export function useLinkRates(): Readonly<Ref<ReadonlyMap<LinkName, number>>> {
       const nowMs = performance.now();
       if (nowMs - atMs < RATES_MS_MIN) return;
       atMs = nowMs;
-      // Rates go by the last second that was recorded, which stays the last while nothing happens.
       const next = new Map(
-        (faults.frozen ? [] : snapshot.links)
+        snapshot.links
           .filter((link) => link.perSecond > 0)
           .map((link) => [`${link.from}>${link.to}`, Math.round(link.perSecond)]),
       );

@@ -59,6 +59,8 @@ export function useOperationWindow(): ComputedRef<OperationWindow> {
     const live = cursor.atEdge ? displayed.snapshot : null;
     const atNs = displayed.atNs;
     if (!live) return { ...asked.value, atNs };
-    return { fromNs: endNs.value - BUCKET_NS * BUCKETS, toNs: endNs.value, atNs, buckets: live.operations };
+    // The newest is still filling, and would look like a fall of the rate.
+    const buckets = live.operations.filter(({ toNs }) => toNs <= atNs);
+    return { fromNs: endNs.value - BUCKET_NS * BUCKETS, toNs: endNs.value, atNs, buckets };
   });
 }

@@ -2,6 +2,7 @@
 import { computed } from 'vue';
 import { countHeld, endsOf, linkName } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
+import { useCursorStore } from '../../stores/cursor.ts';
 import { useDisplayedStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
@@ -15,6 +16,7 @@ import LinkMatrix from '../faults/LinkMatrix.vue';
 /** The selected directed links: what goes over them, what acts on them, and what can be done to them. */
 const selection = useSelectionStore();
 const displayed = useDisplayedStore();
+const cursor = useCursorStore();
 const run = useRunStore();
 const faults = useFaultsStore();
 
@@ -43,7 +45,9 @@ const bothWays = computed(() => back.value.every((link) => links.value.includes(
     <h2 class="mb-1 text-large font-semibold wrap-anywhere">{{ targetWords(links) }}</h2>
     <p class="mb-2 text-t2">
       {{ links.length === 1 ? 'One direction of a link' : `${links.length} directed links` }}
-      <template v-if="displayed.snapshot"> · {{ count(Math.round(perSecond)) }} messages/s</template>
+      <template v-if="displayed.snapshot && cursor.atEdge">
+        · {{ count(Math.round(perSecond)) }} messages/s</template
+      >
       <template v-if="held > 0"> · {{ count(held) }} held</template>
     </p>
     <div class="flex flex-wrap gap-1.5">
