@@ -15,6 +15,7 @@ export type * from '../trace/model/rows.ts';
 export { leaderlessMs } from '../trace/model/leaderless-stretches.ts';
 export type * from '../trace/model/state.ts';
 export { appliedOf, termText, toldIndex } from '../trace/model/state.ts';
+export { toldCommand } from '../trace/model/told-command.ts';
 export { inRows } from '../trace/model/columns.ts';
 export type { Columns } from '../trace/model/columns.ts';
 export { importedFrom, tellsOfClients } from '../trace/model/imported.ts';

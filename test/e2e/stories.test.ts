@@ -55,6 +55,30 @@ inWindow('browser', 'a question', (open) => {
       await fates.getByRole('button', { name: `${node} has it` }).waitFor({ timeout: WAIT_MS });
   });
 
+  it('why did that node stand, where no clock ran?', async () => {
+    const { page } = await open();
+    const press = (name: string | RegExp) =>
+      page.getByRole('button', { name }).first().click({ timeout: WAIT_MS });
+    await press('Start cluster');
+    await page.getByTestId('election-chip').waitFor({ timeout: WAIT_MS });
+    // One that lacks the leader's first entry would get no votes.
+    const follower = page.locator('button[data-role="follower"]', { hasNotText: 'behind' }).first();
+    await follower.waitFor({ timeout: WAIT_MS });
+    await press('Freeze and step');
+    await page.getByText('Frozen.').waitFor({ timeout: WAIT_MS });
+    const node = await follower.getAttribute('data-node');
+    await follower.click();
+    await press('Time out');
+    await page.locator('button[data-role="candidate"]').waitFor({ timeout: WAIT_MS });
+    await press('Go on');
+    await page.getByTestId('election-chip').getByText(`${node} elected`).waitFor({ timeout: WAIT_MS });
+    await press('Replay this election');
+    await page
+      .getByRole('region', { name: 'What happened' })
+      .getByText(`${node} was told to time out.`)
+      .waitFor({ timeout: WAIT_MS });
+  });
+
   it('what did this Raft do wrong?', async () => {
     const { page } = await open({ open: [broken] });
     await moment(page, /first finding/).click({ timeout: WAIT_MS });

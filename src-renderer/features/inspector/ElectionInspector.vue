@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { hasBallots, leaderlessMs } from '../../../src-main/api/index.ts';
+import { hasBallots, leaderlessMs, toldCommand } from '../../../src-main/api/index.ts';
 import type { ElectionRow } from '../../../src-main/api/index.ts';
 import FactList from '../../components/FactList.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
@@ -97,6 +97,17 @@ const handedOver = computed(() => {
     ) ?? false
   );
 });
+/** How the loss came to the winner's notice. */
+const noticing = computed(() => {
+  const leader = election.value?.leader;
+  const wasTold = chain.value?.causes.some(
+    ({ event }) =>
+      event.kind === 'operator' && event.source === leader && toldCommand(event.command)?.kind === 'campaign',
+  );
+  return wasTold
+    ? `${leader} was told to time out.`
+    : 'Nobody tells the others of a loss: they notice it when their election timeout runs out.';
+});
 const sections = computed(() =>
   handedOver.value ? { sections: ['5.2'], dissertation: ['3.10'] } : { sections: run.words.electionSections },
 );
@@ -170,7 +181,7 @@ function lossOf(row: ElectionRow): string {
   if (!previousLeader) return 'There was no leader yet.';
   if (run.isFromLogs) return lossInLogs(row);
   if (lostNs !== null && firstCandidacyNs >= lostNs)
-    return `${previousLeader} ${deedTo(previousLeader) ?? `could no longer ${toCommit}`} at ${formatMoment(lostNs, 4)}; the first node ${stood} ${formatMs(detectionMs)} ms later. Nobody tells the others of a loss: they notice it when their election timeout runs out.`;
+    return `${previousLeader} ${deedTo(previousLeader) ?? `could no longer ${toCommit}`} at ${formatMoment(lostNs, 4)}; the first node ${stood} ${formatMs(detectionMs)} ms later. ${noticing.value}`;
   return `${previousLeader} could still ${toCommit} until ${row.candidates.join(' and ')} ${stood} and took its quorum away.`;
 }
 
