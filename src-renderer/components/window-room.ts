@@ -9,3 +9,11 @@ export function useWindowRoom(): ComputedRef<number> {
   const appearance = useAppearanceStore();
   return computed(() => (width.value * 16) / appearance.tokens.rem);
 }
+
+/** The legend of roles stands in a toolbar from this room on. */
+const LEGEND_ROOM_MIN = 1_500;
+
+export function useRoomForLegend(): ComputedRef<boolean> {
+  const room = useWindowRoom();
+  return computed(() => room.value >= LEGEND_ROOM_MIN);
+}

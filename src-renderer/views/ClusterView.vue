@@ -4,7 +4,7 @@ import { computed, ref, watch } from 'vue';
 import CommandButton from '../components/CommandButton.vue';
 import InspectorSection from '../components/InspectorSection.vue';
 import RoleLegend from '../components/RoleLegend.vue';
-import { useWindowRoom } from '../components/window-room.ts';
+import { useRoomForLegend } from '../components/window-room.ts';
 import WorkPane from '../components/WorkPane.vue';
 import ContestChip from '../features/cluster/ContestChip.vue';
 import ElectionChip from '../features/cluster/ElectionChip.vue';
@@ -43,8 +43,7 @@ watch(
 const asleep = computed(
   () => displayed.nodes.length > 0 && displayed.nodes.every((node) => node.status === 'absent'),
 );
-const room = useWindowRoom();
-const hasLegend = computed(() => room.value >= 1_500);
+const hasLegend = useRoomForLegend();
 </script>
 
 <template>

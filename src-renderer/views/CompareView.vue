@@ -6,6 +6,7 @@ import { defineCommands } from '../commands/registry.ts';
 import ChoiceRow from '../components/ChoiceRow.vue';
 import CommandButton from '../components/CommandButton.vue';
 import RoleLegend from '../components/RoleLegend.vue';
+import { useRoomForLegend } from '../components/window-room.ts';
 import WorkPane from '../components/WorkPane.vue';
 import { comparisonCommands } from '../features/compare/compare-commands.ts';
 import { useCompareStore } from '../features/compare/compare-store.ts';
@@ -27,6 +28,7 @@ const runs = useRunsStore();
 const compare = useCompareStore();
 const other = useOtherRunStore();
 const timeline = useTimelineStore();
+const hasLegend = useRoomForLegend();
 const inspector = useTemplateRef('inspector');
 
 const ids = computed<Record<Side, RunId> | null>(() =>
@@ -130,7 +132,7 @@ const partings = computed({
           <option value="aligned">the aligned moment</option>
         </select>
       </label>
-      <div class="ml-auto hidden min-[1500px]:block"><RoleLegend /></div>
+      <RoleLegend v-if="hasLegend" class="ml-auto" />
     </template>
 
     <div class="flex h-full min-h-0 flex-col overflow-y-auto">

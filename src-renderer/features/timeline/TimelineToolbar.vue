@@ -3,7 +3,7 @@ import { ChevronsLeftRight, Minus, Plus, Table2 } from '@lucide/vue';
 import ChoiceRow from '../../components/ChoiceRow.vue';
 import CommandButton from '../../components/CommandButton.vue';
 import RoleLegend from '../../components/RoleLegend.vue';
-import { useWindowRoom } from '../../components/window-room.ts';
+import { useRoomForLegend } from '../../components/window-room.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
 import FilterField from './FilterField.vue';
@@ -18,7 +18,7 @@ defineProps<{
 const run = useRunStore();
 const timeline = useTimelineStore();
 const ICON = { class: 'size-4', 'stroke-width': 1.5, 'aria-hidden': true };
-const room = useWindowRoom();
+const hasRoomForLegend = useRoomForLegend();
 </script>
 
 <template>
@@ -44,7 +44,7 @@ const room = useWindowRoom();
     />
   </template>
   <FilterField :shown="passing" />
-  <RoleLegend v-if="!timeline.asTable && room >= 1_500" />
+  <RoleLegend v-if="!timeline.asTable && hasRoomForLegend" />
   <div class="flex items-center">
     <CommandButton command="timeline.zoom-out" label="Zoom out" hide-key class="button-bare">
       <Minus v-bind="ICON" />
