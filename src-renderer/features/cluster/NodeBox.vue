@@ -152,7 +152,11 @@ const wordTone = computed(() => {
       data-testid="node-fault"
       >{{ suffers }}</span
     >
-    <span class="absolute -top-1 left-full ml-1 text-small text-t3" aria-hidden="true">{{ number }}</span>
+    <span
+      class="absolute -top-1 left-full ml-0.5 rounded-sm bg-s0 px-0.5 text-small text-t3"
+      aria-hidden="true"
+      >{{ number }}</span
+    >
     <span class="flex items-center gap-1.5 pr-2.5 pl-3.5" :class="form === 'full' ? 'pt-2' : 'pt-1'">
       <RoleGlyph :node="node" :cut-off="cutOff" />
       <span
