@@ -2,8 +2,14 @@ CREATE TEMP TABLE elected AS
 WITH
 office AS (
   SELECT e.source AS leader, e.incarnation, e.seq, e.step, e.term, e.at_ns AS elected_ns, e.source || '/' || e.incarnation || '/' || e.seq AS event, (
-    SELECT max(l.at_ns, coalesce((SELECT max(x.at_ns) FROM late x WHERE x.pos = l.pos AND x.at_ns < e.at_ns), 0))
-    FROM loss l WHERE l.pos < c.pos AND coalesce(l.back_pos, 9e15) >= c.pos
+    SELECT from_ns FROM ( -- the longest of the waits between the loss, the commits since, and the election
+      SELECT at_ns AS from_ns, lead(at_ns) OVER (ORDER BY at_ns) AS to_ns FROM (
+        SELECT l.at_ns FROM loss l WHERE l.pos < c.pos AND coalesce(l.back_pos, 9e15) >= c.pos
+        UNION ALL
+        SELECT x.at_ns FROM loss l JOIN late x ON x.pos = l.pos AND x.at_ns < e.at_ns WHERE l.pos < c.pos AND coalesce(l.back_pos, 9e15) >= c.pos
+        UNION ALL SELECT e.at_ns
+      )
+    ) WHERE to_ns IS NOT NULL ORDER BY to_ns - from_ns DESC, from_ns DESC LIMIT 1
   ) AS lost_ns
   FROM event e JOIN change c ON c.kind = 'role' AND c.at_ns = e.at_ns AND c.source = e.source AND c.body = e.body
   WHERE e.kind = 'role' AND json_extract(e.body, '$.to') = 'leader'

@@ -19,15 +19,15 @@ regained AS ( -- the same leader, without an election; whether it had anything t
   FROM since s WHERE s.elections = 0 AND s.back_pos IS NOT NULL
 ),
 wait AS ( -- from the last commit of the lost leader to the end, and up to each commit that it made while it seemed lost
-  SELECT pos, 1 AS is_last, from_ns, iif(had_to_commit, coalesce(committed_ns, iif(next_ns IS NULL, NULL, back_ns)), back_ns) AS to_ns, leader,
+  SELECT pos, from_ns, iif(had_to_commit, coalesce(committed_ns, iif(next_ns IS NULL, NULL, back_ns)), back_ns) AS to_ns, leader,
     CASE WHEN had_to_commit AND committed_ns IS NOT NULL THEN 'commit' WHEN had_to_commit AND next_ns IS NULL THEN NULL ELSE 'quorum' END AS ended_by
   FROM regained
   UNION ALL
-  SELECT r.pos, 0, lag(x.at_ns, 1, r.at_ns) OVER (PARTITION BY r.pos ORDER BY x.at_ns), x.at_ns, r.leader, 'commit'
+  SELECT r.pos, lag(x.at_ns, 1, r.at_ns) OVER (PARTITION BY r.pos ORDER BY x.at_ns), x.at_ns, r.leader, 'commit'
   FROM regained r JOIN late x ON x.pos = r.pos
 ),
 longest AS (
-  SELECT *, row_number() OVER (PARTITION BY pos ORDER BY to_ns - from_ns DESC NULLS FIRST, is_last DESC, from_ns) AS place FROM wait
+  SELECT *, row_number() OVER (PARTITION BY pos ORDER BY to_ns - from_ns DESC NULLS FIRST, from_ns DESC) AS place FROM wait
 ),
 stretch AS (
   SELECT from_ns, to_ns, leader, ended_by, NULL AS election FROM longest WHERE place = 1

@@ -111,7 +111,8 @@ export class ElectionDetector {
   }
 
   feed(event: TraceEvent): void {
-    const { sinceNs, isAwaited } = this.#leaderless;
+    const { isAwaited } = this.#leaderless;
+    const lostNs = event.kind === 'role' ? this.#leaderless.lostBefore(event.atNs) : null;
     this.#leaderless.feed(event);
     switch (event.kind) {
       case 'append':
@@ -128,7 +129,7 @@ export class ElectionDetector {
         this.#commit(event.source, event.atNs);
         return;
       case 'role':
-        this.#role(event, sinceNs, isAwaited);
+        this.#role(event, lostNs, isAwaited);
         break;
       case 'tally':
         if (!event.granted || event.pre === true) return;

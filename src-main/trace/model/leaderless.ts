@@ -30,7 +30,7 @@ export class LeaderlessClock {
   #lost: NodeId | null = null;
   /** Since when the lost leader has a quorum again, and something to commit with it. */
   #regainedNs: Nanoseconds | null = null;
-  /** The longest time that the lost leader ended with a commit while it still seemed lost. */
+  /** A leader may commit while it counts as lost: the longest wait for such a commit. */
   #longest: { readonly fromNs: Nanoseconds; readonly toNs: Nanoseconds } | null = null;
   /** Last entry that the leader created, and how far it has committed. */
   #created: LogIndex = 0;
@@ -64,6 +64,15 @@ export class LeaderlessClock {
     return this.#interruptions;
   }
 
+  /**
+   * From when an election at that moment counts; null while a leader can commit. One that wakes or is released may commit once on old answers
+   * and be replaced at once: the wait before that commit is part of the election's time.
+   */
+  lostBefore(electedNs: Nanoseconds): Nanoseconds | null {
+    if (this.#sinceNs === null) return null;
+    return this.#waitLongerThan(electedNs - this.#sinceNs)?.fromNs ?? this.#sinceNs;
+  }
+
   feed(event: TraceEvent): void {
     switch (event.kind) {
       case 'invoke':
@@ -86,7 +95,7 @@ export class LeaderlessClock {
         if (this.#ability.leads(event.source)) this.#created = Math.max(this.#created, event.last);
         return;
       case 'commit':
-        if (this.#ability.leads(event.source)) this.#commit(event.source, event.to, event.atNs);
+        if (this.#ability.leads(event.source)) this.#commit(event.to, event.atNs);
         return;
       default:
         this.#change(event);
@@ -117,7 +126,6 @@ export class LeaderlessClock {
     if (this.#regainedNs !== null) this.#interrupted(this.#regainedNs, 'quorum');
     this.#lost = null;
     this.#regainedNs = null;
-    this.#longest = null;
     this.#created = 0;
     this.#committed = 0;
   }
@@ -127,16 +135,14 @@ export class LeaderlessClock {
     else this.#interrupted(atNs, 'quorum');
   }
 
-  #commit(leader: NodeId, to: LogIndex, atNs: Nanoseconds): void {
+  #commit(to: LogIndex, atNs: Nanoseconds): void {
     this.#committed = Math.max(this.#committed, to);
     if (this.#sinceNs === null) return;
     if (this.#regainedNs !== null) this.#interrupted(atNs, 'commit');
     else if (this.#ability.leader === null) {
       // This leader could commit after all: answers were under way when its quorum was lost, or the fault is over and not yet on record as over.
-      if (leader === this.#lost && atNs - this.#sinceNs > this.#longestNs)
-        this.#longest = { fromNs: this.#sinceNs, toNs: atNs };
+      if (atNs - this.#sinceNs >= this.#longestNs) this.#longest = { fromNs: this.#sinceNs, toNs: atNs };
       this.#sinceNs = atNs;
-      this.#lost = leader;
     }
   }
 
@@ -144,16 +150,19 @@ export class LeaderlessClock {
     return this.#longest === null ? 0 : this.#longest.toNs - this.#longest.fromNs;
   }
 
-  /** Of the times between the loss, the commits since and the end, the longest is the one in which the fault acted. */
+  /** The longest wait as a stretch, if it is longer than the time since the last commit. A shorter one is taken for answers under way. */
+  #waitLongerThan(sinceLastNs: Nanoseconds): Interruption | undefined {
+    if (this.#longest === null || this.#longestNs <= sinceLastNs) return undefined;
+    return { leader: this.#lost, ...this.#longest, endedBy: 'commit' };
+  }
+
   #interrupted(toNs: Nanoseconds, endedBy: 'commit' | 'quorum'): void {
-    const leader = this.#lost;
     const fromNs = this.#sinceNs;
     if (fromNs !== null)
       this.#interruptions.push(
-        this.#longest !== null && this.#longestNs > toNs - fromNs
-          ? { leader, ...this.#longest, endedBy: 'commit' }
-          : { leader, fromNs, toNs, endedBy },
+        this.#waitLongerThan(toNs - fromNs) ?? { leader: this.#lost, fromNs, toNs, endedBy },
       );
+    this.#longest = null;
     this.#sinceNs = null;
     this.#regainedNs = null;
     this.#lost = null;
