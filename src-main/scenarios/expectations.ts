@@ -17,7 +17,7 @@ export interface Outcome {
   readonly faults: readonly FaultRow[];
   /** Faults by the names that steps gave them. */
   readonly named: Readonly<Record<string, readonly FaultId[]>>;
-  /** When each of those began to end. */
+  /** Of those, the ones that nodes were told to end, with that moment. */
   readonly mending: ReadonlyMap<FaultId, Nanoseconds>;
   /** What the disks held when all was over. */
   readonly audit: Audited;
@@ -174,7 +174,7 @@ function stretchesOf(name: string, { faults, named, mending, durationNs }: Outco
   const ids = named[name] ?? [];
   return faults
     .filter(({ id }) => ids.includes(id))
-    .map(({ id, fromNs }) => ({ fromNs, toNs: mending.get(id) ?? durationNs }));
+    .map(({ id, fromNs, toNs }) => ({ fromNs, toNs: mending.get(id) ?? toNs ?? durationNs }));
 }
 
 function isIn(stretches: readonly Stretch[], atNs: Nanoseconds): boolean {

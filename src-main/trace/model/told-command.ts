@@ -6,7 +6,7 @@ import type { ChainHash, LogIndex, NodeId } from '../../consensus/replica.ts';
 import type { RunMoment } from './commands.ts';
 
 export type ToldCommand =
-  | { readonly kind: 'wait' | 'end' | 'campaign' }
+  | { readonly kind: 'wait' | 'end' | 'campaign' | 'heal' | 'end-fault' }
   | { readonly kind: 'workload'; readonly clients: number; readonly perSecond?: number }
   | { readonly kind: 'stepping' | 'stop-at-finding'; readonly on: boolean }
   | { readonly kind: 'inject'; readonly fault: unknown; readonly forMs: number | undefined }
@@ -38,6 +38,8 @@ export function toldCommand(command: object): ToldCommand | undefined {
     case 'wait':
     case 'end':
     case 'campaign':
+    case 'heal':
+    case 'end-fault':
       return { kind: fields['kind'] };
     case 'workload': {
       const clients = numberIn(fields, 'clients');
