@@ -100,10 +100,11 @@ const handedOver = computed(() => {
 /** How the loss came to the winner's notice. */
 const noticing = computed(() => {
   const leader = election.value?.leader;
-  const wasTold = chain.value?.causes.some(
-    ({ event }) =>
-      event.kind === 'operator' && event.source === leader && toldCommand(event.command)?.kind === 'campaign',
-  );
+  // Causes reach back through the timers of earlier candidacies.
+  const spur = chain.value?.causes.findLast(
+    ({ event }) => event.source === leader && (event.kind === 'operator' || event.kind === 'timer-fired'),
+  )?.event;
+  const wasTold = spur?.kind === 'operator' && toldCommand(spur.command)?.kind === 'campaign';
   return wasTold
     ? `${leader} was told to time out.`
     : 'Nobody tells the others of a loss: they notice it when their election timeout runs out.';
