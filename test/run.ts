@@ -29,7 +29,7 @@ interface Stage {
   readonly fromBuild?: true;
   /** The stage runs beside all others; what it says comes when it is over. */
   readonly beside?: true;
-  /** It gets only the processor time that the tests leave over: nobody waits for it for minutes. */
+  /** It gets only the processor time that the tests leave over, so it may take minutes. */
   readonly givesWay?: true;
 }
 

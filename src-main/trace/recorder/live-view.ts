@@ -85,7 +85,7 @@ export class LiveView implements RecordingListener {
 
   /**
    * What it knows at the live edge; what has grown too old is forgotten.
-   * @param reachedNs nothing more happened until then: the edge stands still while no node runs, and rates and operations must not
+   * @param reachedNs nothing more happened until then. Rates go by it: while no node runs, `atNs` stands still, and they would never fall
    */
   snapshot(
     atNs: Nanoseconds,
