@@ -17,7 +17,7 @@ export interface Outcome {
   readonly faults: readonly FaultRow[];
   /** Faults by the names that steps gave them. */
   readonly named: Readonly<Record<string, readonly FaultId[]>>;
-  /** Of those, the ones that nodes were told to end, with that moment. */
+  /** The moment at which nodes were told to end a named fault, by fault. */
   readonly mending: ReadonlyMap<FaultId, Nanoseconds>;
   /** What the disks held when all was over. */
   readonly audit: Audited;

@@ -84,7 +84,7 @@ export class LiveView implements RecordingListener {
   }
 
   /**
-   * What it knows at the live edge; what has grown too old is forgotten.
+   * The view at the live edge. Figures that have grown too old are forgotten.
    * @param reachedNs nothing more happened until then. Rates go by it: while no node runs, `atNs` stands still, and they would never fall
    */
   snapshot(

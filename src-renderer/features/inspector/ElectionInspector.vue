@@ -97,7 +97,7 @@ const handedOver = computed(() => {
     ) ?? false
   );
 });
-/** How the loss came to the winner's notice. */
+/** The sentence that says why the winner stood for election. */
 const noticing = computed(() => {
   const leader = election.value?.leader;
   // Causes reach back through the timers of earlier candidacies.

@@ -12,7 +12,7 @@ const NODES = ['n1', 'n2', 'n3'];
 const HELD_MS = 1_000;
 const OVER_MS = 1_500;
 
-/** What n1 sends is held from 1,000 to 1,500 ms. It has made so many entries before, and commits one at each of the moments. */
+/** Messages of n1 are held from 1,000 to 1,500 ms. It has made so many entries before, and commits one at each of the moments. */
 async function stretchesOf(
   entries: number,
   commitsMs: readonly number[],
