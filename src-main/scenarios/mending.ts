@@ -1,10 +1,10 @@
 /**
- * When the nodes were told that a fault is over. It is on record as over only when all of them have answered, and those that hear first go on at
+ * The moments at which nodes were told that faults are over. A fault is on record as over only when all of them have answered, and those that hear first go on at
  * once: what they do in between does not happen during the fault.
  */
 import type { ReaderProcess } from '../cluster/reader-process.ts';
 import type { FaultId, Nanoseconds } from '../trace/model/events.ts';
-import { DOWN_TYPES } from '../trace/model/faults/fault.ts';
+import { isDown } from '../trace/model/faults/fault.ts';
 import type { FaultRow } from '../trace/model/rows.ts';
 import { toldCommand } from '../trace/model/told-command.ts';
 
@@ -23,7 +23,7 @@ export async function mendingTimes(
 ): Promise<Map<FaultId, Nanoseconds>> {
   const times = new Map<FaultId, Nanoseconds>();
   for (const { id, type, fromNs, toNs, parameters } of faults) {
-    if (toNs === null || DOWN_TYPES.some((down) => down === type)) continue;
+    if (toNs === null || isDown({ type })) continue;
     const { forMs = Infinity } = parameters as { forMs?: number };
     times.set(id, Math.min(fromNs + forMs * 1e6, await askedNs(trace, id, toNs)));
   }

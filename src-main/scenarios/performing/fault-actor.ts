@@ -3,7 +3,6 @@ import type { NodeId } from '../../consensus/replica.ts';
 import type { Command } from '../../trace/model/commands.ts';
 import type { FaultId } from '../../trace/model/events.ts';
 import type { Fault } from '../../trace/model/faults/fault.ts';
-import { DOWN_TYPES } from '../../trace/model/faults/fault.ts';
 import {
   cutsAroundBridge,
   cutsBetweenGroups,
@@ -210,10 +209,6 @@ function commandOf(fault: Fault, forMs: number | undefined): Command {
   const isPlain = type === 'stop' || type === 'pause' || (type === 'kill' && fault.point === undefined);
   if (isPlain && forMs === undefined) return { kind: type, node: fault.node };
   return { kind: 'inject', fault, ...(forMs === undefined ? {} : { forMs }) };
-}
-
-export function takesDown(fault: Fault): boolean {
-  return DOWN_TYPES.some((type) => type === fault.type);
 }
 
 /** In random order. */

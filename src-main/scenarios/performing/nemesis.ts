@@ -6,11 +6,10 @@ import type { NodeId } from '../../consensus/replica.ts';
 import type { FaultId } from '../../trace/model/events.ts';
 import { faultsOn } from '../../trace/model/faults/acting.ts';
 import { conflictOf, isStoppedAlready } from '../../trace/model/faults/conflicts.ts';
-import { isLinkFault, type Fault } from '../../trace/model/faults/fault.ts';
+import { isDown, isLinkFault, type Fault } from '../../trace/model/faults/fault.ts';
 import { linksBetween } from '../../trace/model/faults/links.ts';
 import type { NemesisPlan } from '../language/nemesis.ts';
 import { committedConfiguration } from '../../control/committed.ts';
-import { takesDown } from './fault-actor.ts';
 import { leaderOf, type Watched } from '../../control/live-state.ts';
 import { NemesisDice, type Drawn, type NemesisView } from './nemesis-draw.ts';
 import { MemberExchange, UNDISTURBED_MS_MAX } from './nemesis-members.ts';
@@ -240,5 +239,5 @@ export class Nemesis {
 
 /** A node that may be down, or does nothing, for as long as it acts. */
 function takesOut(fault: Fault): boolean {
-  return takesDown(fault) || fault.type === 'pause' || fault.type === 'clock-freeze';
+  return isDown(fault) || fault.type === 'pause' || fault.type === 'clock-freeze';
 }

@@ -65,7 +65,7 @@ export class LeaderlessClock {
   }
 
   /**
-   * From when an election at that moment counts; null while a leader can commit. One that wakes or is released may commit once on old answers
+   * The start of an election that ends at that moment; null while a leader can commit. A leader that wakes or is released may commit once on old answers
    * and be replaced at once: the wait before that commit is part of the election's time.
    */
   lostBefore(electedNs: Nanoseconds): Nanoseconds | null {
@@ -162,7 +162,6 @@ export class LeaderlessClock {
       this.#interruptions.push(
         this.#waitLongerThan(toNs - fromNs) ?? { leader: this.#lost, fromNs, toNs, endedBy },
       );
-    this.#longest = null;
     this.#sinceNs = null;
     this.#regainedNs = null;
     this.#lost = null;

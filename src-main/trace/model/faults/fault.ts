@@ -63,7 +63,7 @@ export function isTransportFault(fault: Fault): fault is TransportFault {
 }
 
 /** Whether it takes its node down, at once or when it comes to a point. */
-export function isDown(fault: Fault): boolean {
+export function isDown(fault: { readonly type: string }): boolean {
   return DOWN_TYPES.some((type) => type === fault.type);
 }
 
