@@ -34,6 +34,8 @@ const pure = [
 
 export default tseslint.config(
   { ignores: ['out/', 'dist/', 'coverage/', 'node_modules/', 'test/.results/'] },
+  // A build keeps its bundled configuration here for a moment, and lint runs beside it.
+  { ignores: ['electron.vite.config.*.mjs'] },
   // No comment in the sources can switch a rule off.
   { linterOptions: { noInlineConfig: true, reportUnusedInlineConfigs: 'error' } },
   ...tseslint.configs.strict,
