@@ -1,6 +1,6 @@
 /**
- * npm runs this after it has installed a checkout: of the copy that it makes to install from git, too, whose command would be missing
- * otherwise. Without the packages for development there is nothing to build with; the command then runs from the sources.
+ * The `prepare` script: builds the command when npm installs the lab from a git URL. A checkout skips it (see `.npmrc`) and builds on first
+ * use. Without the development packages there is nothing to build with.
  */
 import { existsSync } from 'node:fs';
 import path from 'node:path';
