@@ -17,12 +17,12 @@ const rounds = Number(process.argv[2] ?? '50');
 const asked = process.argv.slice(3);
 
 /** Whether the tests of a file held, so many rounds long. */
-function hold(file: string, times: number, project = 'cluster'): boolean {
-  const { status } = spawnSync(
-    path.join(root, 'node_modules/.bin/vitest'),
-    ['run', '--config', 'test/vitest.config.ts', '--project', project, file],
-    { cwd: root, stdio: 'inherit', env: { ...process.env, QUORUM_LAB_ROUNDS: String(times) } },
-  );
+function hold(file: string, times: number): boolean {
+  const { status } = spawnSync(process.execPath, ['test/run.ts', 'full', file], {
+    cwd: root,
+    stdio: 'inherit',
+    env: { ...process.env, QUORUM_LAB_ROUNDS: String(times) },
+  });
   return status === 0;
 }
 
@@ -56,11 +56,11 @@ function runScenarios(): boolean {
 }
 
 const parts: Readonly<Record<string, () => boolean>> = {
-  kills: () => hold('test/cluster/kills.test.ts', rounds),
-  'kills-together': () => hold('test/cluster/killed-together.test.ts', 2 * rounds),
-  failpoints: () => hold('test/cluster/failpoints.test.ts', Math.ceil(rounds / 2.5)),
-  hostile: () => hold('test/cluster/hostile/hostile.test.ts', 1),
-  'power-loss': () => hold('test/unit/node/power-loss.test.ts', 20 * rounds, 'unit'),
+  kills: () => hold('test/cluster/kills.slow.test.ts', rounds),
+  'kills-together': () => hold('test/cluster/killed-together.slow.test.ts', 2 * rounds),
+  failpoints: () => hold('test/cluster/failpoints.slow.test.ts', Math.ceil(rounds / 2.5)),
+  hostile: () => hold('test/cluster/hostile/hostile.slow.test.ts', 1),
+  'power-loss': () => hold('test/unit/node/power-loss.test.ts', 20 * rounds),
   commands: () => {
     const moments = String(Math.ceil(rounds / 5));
     const file = path.join(root, 'test/ended-commands.ts');

@@ -2,16 +2,16 @@ import path from 'node:path';
 import vue from '@vitejs/plugin-vue';
 import { defineConfig } from 'vitest/config';
 import { compileCacheFolder } from '../src-main/cluster/compile-cache.ts';
-import { FILES_AT_ONCE, windowsAtOnce } from './files-at-once.ts';
-import { LongestFirst } from './longest-first.ts';
+import { FILES_AT_ONCE, windowsAtOnce } from './runner/files-at-once.ts';
+import { LongestFirst } from './runner/longest-first.ts';
 
 const root = path.resolve(import.meta.dirname, '..');
 /** They put something else in the place of a module, so each needs modules of its own. */
-const mocked = 'test/unit/**/*.mocked.test.ts';
+const mocked = 'test/unit/**/*.mocked{,.slow}.test.ts';
 /** A cluster to which clients write without a pause takes all the processors there are: whatever runs beside it waits, and it waits for that. */
-const live = 'test/e2e/gallery-live.test.ts';
+const live = 'test/e2e/gallery-live.slow.test.ts';
 /** They measure times to the millisecond, or have many nodes that die and come back. */
-const alone = 'test/cluster/{faults-measured,heavy-scenarios,membership}.test.ts';
+const alone = 'test/cluster/{faults-measured,heavy-scenarios,membership}.slow.test.ts';
 /** Vitest would leave one processor to whoever watches, which is half of a small machine. */
 const maxWorkers = '100%';
 
@@ -23,6 +23,7 @@ const natively = { experimental: { viteModuleRunner: false, nodeLoader: false } 
 const inProcess = { isolate: false, maxWorkers, testTimeout: 20_000, hookTimeout: 20_000 } as const;
 const onProcesses = { ...natively, pool: 'forks', testTimeout: 120_000, hookTimeout: 60_000 } as const;
 
+const slowInWindows = 'test/e2e/**/*.slow.test.ts';
 const inWindows = {
   globalSetup: 'test/e2e/setup.ts',
   pool: 'forks',
@@ -96,8 +97,17 @@ export default defineConfig({
       {
         extends: true,
         test: {
-          name: 'e2e',
+          name: 'e2e-quick',
           include: ['test/e2e/**/*.test.ts'],
+          exclude: [slowInWindows],
+          ...inWindows,
+        },
+      },
+      {
+        extends: true,
+        test: {
+          name: 'e2e',
+          include: [slowInWindows],
           exclude: [live],
           maxWorkers: windowsAtOnce(),
           // Loading the driver anew costs each file half a second.

@@ -31,3 +31,27 @@ jobs:
         with:
           persist-credentials: false
       - run: .ci/run
+
+  quick:
+    # A release calls this workflow once per Linux runner, and runs the quick suite in its own packaging jobs.
+    if: ${{ !inputs.runner }}
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [ubuntu-24.04, macos-15, windows-2025]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 30
+    env:
+      QUORUM_LAB_MAY_SKIP: platform
+      # A path that does not exist: if Electron cannot start, the window test must fail instead of using the runner's Chrome.
+      CHROMIUM_EXEC_PATH: none
+    steps:
+      - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with:
+          node-version: 24
+      - run: npm ci
+      - run: npx install-electron
+      - run: npm test

@@ -64,9 +64,14 @@ jobs:
           node-version: 24
       - run: npm ci --no-audit --no-fund
 
-      - name: Test what needs neither Linux nor a browser
+      - name: Run the quick suite in the official Electron
         if: runner.os != 'Linux'
-        run: npx vitest run --config test/vitest.config.ts --project 'unit*'
+        env:
+          QUORUM_LAB_MAY_SKIP: platform
+          CHROMIUM_EXEC_PATH: none
+        run: |
+          npx install-electron
+          npm test
 
       - name: Install what makes installers for Windows
         if: runner.os == 'Windows'

@@ -9,6 +9,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { openTrace } from '../../src-main/trace/reader/open.ts';
 import { startCluster } from '../cluster/a-cluster.ts';
 import { obstacleTo } from '../e2e/harness/launch.ts';
+import { skipIfMissing } from '../runner/missing.ts';
 import { cpuUse, descendants, readCpu, type CpuUse, type Groups } from './cpu.ts';
 import { startDesktopRun } from './desktop-run.ts';
 import { MARK, median, ratesBetweenMarks } from './operations.ts';
@@ -139,8 +140,8 @@ function table(phases: readonly Phase[]): string {
 }
 
 it('A window takes less than half a core and a fifth of the throughput of the cluster it shows', async (context) => {
-  const obstacle = obstacleTo('desktop') ?? (process.platform === 'linux' ? undefined : 'no /proc here');
-  if (obstacle) context.skip(obstacle);
+  if (process.platform !== 'linux') context.skip('this system has no /proc');
+  skipIfMissing(context, obstacleTo('desktop'));
   const phases: Phase[] = [];
   onTestFinished(() => console.log(`cores used, and acknowledged operations a second\n${table(phases)}`));
   for (let round = 1; round <= ROUNDS; round++) {

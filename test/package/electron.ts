@@ -5,12 +5,10 @@ import type { GivenElectron } from '../../src-main/desktop/packaging/app.ts';
 import { cached } from '../e2e/runtime/cache.ts';
 import { runCommand } from '../e2e/runtime/command.ts';
 import { PACKAGED_ELECTRON_VERSION } from '../e2e/runtime/packaged-electron.ts';
-import { provisionRuntime } from '../e2e/runtime/provision.ts';
+import type { Electron } from '../e2e/runtime/provision.ts';
 
-/** Undefined where the packager can fetch its own. @throws with the reason when there is none at all */
-export async function electronForPackages(): Promise<GivenElectron | undefined> {
-  const runtime = await provisionRuntime((line) => console.error(line));
-  if (!runtime.available) throw new Error(runtime.reason);
+/** Returns undefined for the official Electron, which the packager downloads itself. */
+export async function electronForPackages(runtime: Electron): Promise<GivenElectron | undefined> {
   const sqliteBinding = runtime.environment['QUORUM_LAB_SQLITE_BINDING'];
   if (sqliteBinding === undefined) return undefined;
   const version = PACKAGED_ELECTRON_VERSION;

@@ -1,9 +1,10 @@
 /** A display for windows nobody looks at. */
 import { spawn } from 'node:child_process';
+import type { Missing } from '../../runner/missing.ts';
 
 export type Display =
   | { readonly available: true; readonly name: string; stop(): void }
-  | { readonly available: false; readonly reason: string };
+  | ({ readonly available: false } & Missing);
 
 const SCREEN = '2200x1400x24';
 const START_MS_MAX = 15_000;
@@ -20,13 +21,13 @@ export function startDisplay(): Promise<Display> {
         stdio: ['ignore', 'ignore', 'ignore', 'pipe'],
       },
     );
-    const fail = (reason: string) => {
+    const fail = (reason: string, packages: string[] = []) => {
       clearTimeout(late);
       server.kill();
-      resolve({ available: false, reason });
+      resolve({ available: false, reason, packages });
     };
     const late = setTimeout(() => fail(`Xvfb was not up after ${START_MS_MAX / 1000} s`), START_MS_MAX);
-    server.once('error', () => fail('Xvfb is not installed ("apt-get install xvfb")'));
+    server.once('error', () => fail('Xvfb is not installed', ['xvfb']));
     server.once('exit', (code) => fail(`Xvfb ended with code ${code}`));
     server.stdio[3]?.once('data', (number: Buffer) => {
       clearTimeout(late);

@@ -1,5 +1,7 @@
 /** One description of behaviour, tested in every real window that this machine can open. */
 import { afterEach, beforeEach, describe, expect } from 'vitest';
+import { isFullSize } from '../../full-size.ts';
+import { skipIfMissing } from '../../runner/missing.ts';
 import { closeAsked } from './close.ts';
 import { launch, obstacleTo, type LabWindow, type LaunchOptions, type WindowKind } from './launch.ts';
 
@@ -13,6 +15,15 @@ export function inEveryWindow(title: string, body: (open: Open, kind: WindowKind
   for (const kind of kinds) inWindow(kind, title, body);
 }
 
+/**
+ * For behaviour that does not depend on the host. The suites test it in one window, the desktop app if it is available and otherwise a
+ * browser; the full campaign tests it in both.
+ */
+export function inAnyWindow(title: string, body: (open: Open, kind: WindowKind) => void): void {
+  if (isFullSize) inEveryWindow(title, body);
+  else inWindow(obstacleTo('desktop') === undefined ? 'desktop' : 'browser', title, body);
+}
+
 /** The same for one kind of window, where the behaviour is only its own. */
 export function inWindow(
   kind: WindowKind,
@@ -21,10 +32,7 @@ export function inWindow(
 ): void {
   describe(`${title} (${kind})`, () => {
     const opened: LabWindow[] = [];
-    beforeEach((context) => {
-      const obstacle = obstacleTo(kind);
-      if (obstacle) context.skip(obstacle);
-    });
+    beforeEach((context) => skipIfMissing(context, obstacleTo(kind)));
     afterEach(async () => {
       const windows = opened.splice(0);
       const complaints: string[] = [];

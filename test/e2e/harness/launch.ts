@@ -9,6 +9,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { _electron, chromium, type Page } from 'playwright';
 import { inject } from 'vitest';
+import type { Missing } from '../../runner/missing.ts';
 import { LISTENER, mainProcess, type MainProcess } from './main-process.ts';
 import { watchProblems, type Problems } from './problems.ts';
 import './provided.ts';
@@ -54,9 +55,9 @@ const DRIVER = path.join(
 );
 
 /** Why this window cannot be opened on this machine; undefined when it can. */
-export function obstacleTo(kind: WindowKind): string | undefined {
+export function obstacleTo(kind: WindowKind): Missing | undefined {
   const found = inject(kind === 'desktop' ? 'electron' : 'chromium');
-  return found.available ? undefined : found.reason;
+  return found.available ? undefined : found;
 }
 
 export function launch(kind: WindowKind, options: LaunchOptions = {}): Promise<LabWindow> {
@@ -69,8 +70,8 @@ export function launch(kind: WindowKind, options: LaunchOptions = {}): Promise<L
  */
 const NO_GRAPHICS_CARD = '--disable-gpu';
 
-/** As root Chromium's sandbox cannot start. Tests may say so; the launcher never does by itself. */
-const sandboxSwitches = () => (process.getuid?.() === 0 ? ['--no-sandbox'] : []);
+/** On Linux Chromium's sandbox cannot start as root or without user namespaces. Tests may turn it off; the launcher never does by itself. */
+const sandboxSwitches = () => (process.platform === 'linux' ? ['--no-sandbox'] : []);
 
 async function dataRoot(given: string | undefined): Promise<{ home: string; remove(): Promise<void> }> {
   if (given) return { home: given, remove: () => Promise.resolve() };
@@ -90,7 +91,9 @@ export async function launchDesktop(options: LaunchOptions = {}): Promise<LabWin
   const runtime = inject('electron');
   if (!runtime.available) throw new Error(runtime.reason);
   const { home, remove } = await dataRoot(options.home);
-  const socket = path.join(await mkdtemp(path.join(os.tmpdir(), 'main-')), 'socket');
+  const socketFolder = await mkdtemp(path.join(os.tmpdir(), 'main-'));
+  // On Windows a local socket is a named pipe.
+  const socket = path.join(process.platform === 'win32' ? '\\\\?\\pipe' : '', socketFolder, 'socket');
   const application = await _electron.launch({
     executablePath: runtime.executable,
     args: ['-r', LISTENER, ...sandboxSwitches(), NO_GRAPHICS_CARD, root, ...(options.open ?? [])],
@@ -140,7 +143,7 @@ export async function launchDesktop(options: LaunchOptions = {}): Promise<LabWin
     },
     async close() {
       await inTime(application.close(), 'the desktop app', () => application.process().kill('SIGKILL'));
-      await rm(path.dirname(socket), { recursive: true, force: true });
+      await rm(socketFolder, { recursive: true, force: true });
       await remove();
     },
   };

@@ -7,8 +7,8 @@ import { framesPass } from './frames.ts';
 import type { LabWindow } from './launch.ts';
 
 const picturesFolder = path.resolve(import.meta.dirname, '../../.results/screenshots');
-/** `npm test` goes without, because nobody looks at hundreds of pictures that take a third of its time; `npm run pictures` takes them. */
-const areWanted = process.env['QUORUM_LAB_PICTURES'] !== 'none';
+/** Only `npm run pictures` takes pictures, because they add half to the time of the tests. */
+const areWanted = process.env['npm_lifecycle_event'] === 'pictures';
 
 const SIZES = [
   { name: '1280', width: 1280, height: 800, zoom: 1 },

@@ -1,5 +1,6 @@
 /** Tests that look at one window after the other: opening a window takes longer than most of them. */
 import { afterAll, afterEach, beforeEach, describe, expect } from 'vitest';
+import { skipIfMissing } from '../../runner/missing.ts';
 import { closeAsked } from './close.ts';
 import { launch, obstacleTo, type LabWindow, type LaunchOptions, type WindowKind } from './launch.ts';
 
@@ -21,10 +22,7 @@ export function inSharedWindow(kind: WindowKind, title: string, body: (share: Sh
       const complaints = left === undefined ? [] : await closeAsked(left);
       expect(complaints, 'the window complained').toEqual([]);
     };
-    beforeEach((context) => {
-      const obstacle = obstacleTo(kind);
-      if (obstacle) context.skip(obstacle);
-    });
+    beforeEach((context) => skipIfMissing(context, obstacleTo(kind)));
     afterEach(async ({ task }) => {
       if (task.result?.state === 'fail') await close();
     });

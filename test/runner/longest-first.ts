@@ -20,7 +20,7 @@ const LONGEST = [
   'e2e/follow',
   'e2e/first-run',
   'e2e/fork',
-  'e2e/journey',
+  'e2e/keyboard-journey',
   'e2e/exercise',
   'e2e/faults-on-disks',
   'e2e/gallery',
@@ -30,7 +30,7 @@ const LONGEST = [
 ];
 
 const rankOf = ({ moduleId }: TestSpecification): number => {
-  const rank = LONGEST.findIndex((name) => moduleId.endsWith(`/test/${name}.test.ts`));
+  const rank = LONGEST.findIndex((name) => moduleId.endsWith(`/test/${name}.slow.test.ts`));
   return rank === -1 ? LONGEST.length : rank;
 };
 

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import Database from 'better-sqlite3';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { sized } from '../../full-size.ts';
 import { openingLimits } from '../../../src-main/cluster/reader-process.ts';
 import { createLab, type Lab } from '../../../src-main/lab/lab.ts';
 import type { QueryName } from '../../../src-main/trace/model/queries.ts';
@@ -12,7 +13,7 @@ import { BAD_TRACES, badTraces, ENDLESS, type BadTrace } from './bad-traces.ts';
 
 const AT_ONCE = 2;
 /** `npm run campaign` tries all of them; every test run one of so many, of each kind. */
-const ONE_OF = process.env['QUORUM_LAB_ROUNDS'] === undefined ? 4 : 1;
+const ONE_OF = sized(4, 1);
 const OPEN_MS_MAX = 2_000;
 /** What the looks at a process add to its deadline: one, and the hundredth of a second that its time is counted in. */
 const LOOKS_MS = 100;

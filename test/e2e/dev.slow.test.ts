@@ -4,12 +4,13 @@ import os from 'node:os';
 import path from 'node:path';
 import { chromium } from 'playwright';
 import { expect, inject, it } from 'vitest';
+import { skipIfMissing } from '../runner/missing.ts';
 import { serving } from './harness/launch.ts';
 import './harness/provided.ts';
 
 it('shows the window from its sources, with a lab behind it', async (context) => {
   const found = inject('chromium');
-  if (!found.available) return context.skip(found.reason);
+  if (!found.available) return skipIfMissing(context, found);
   const home = await mkdtemp(path.join(os.tmpdir(), 'quorum-lab-e2e-'));
   const server = await serving(home, ['src-main/desktop/launcher/dev.ts']);
   const args = process.getuid?.() === 0 ? ['--no-sandbox'] : [];

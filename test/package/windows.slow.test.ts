@@ -6,13 +6,13 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { stage } from '../../src-main/desktop/packaging/stage.ts';
-import { hasTool } from '../../src-main/desktop/packaging/tool.ts';
 import { packInstaller, packWindowsApp, packWindowsZip } from '../../src-main/desktop/packaging/windows.ts';
+import { missingTools, skipIfMissing } from '../runner/missing.ts';
 import { wrongFuses } from './fuses.ts';
 import { windowsElectron } from './stand-ins.ts';
 
 const root = path.resolve(import.meta.dirname, '../..');
-const lacking = ['makensis', '7z', 'zip'].filter((tool) => !hasTool(tool));
+const missing = missingTools({ makensis: 'nsis', '7z': 'p7zip-full', zip: 'zip' });
 
 let folder: string;
 let app: string;
@@ -36,12 +36,12 @@ function headerHash(archive: string): string {
 }
 
 beforeEach((context) => {
-  if (lacking.length > 0) context.skip(`${lacking.join(' and ')} is not installed`);
+  skipIfMissing(context, missing);
   rmSync(path.join(folder, 'unpacked'), { recursive: true, force: true });
 });
 
 beforeAll(async () => {
-  if (lacking.length > 0) return;
+  if (missing !== undefined) return;
   folder = realpathSync(mkdtempSync(path.join(tmpdir(), 'quorum-lab-windows-')));
   const staged = path.join(folder, 'stage');
   stage(root, staged);
@@ -50,7 +50,7 @@ beforeAll(async () => {
   app = await packWindowsApp(root, staged, folder, windowsElectron(electron));
 }, 120_000);
 afterAll(() => {
-  if (lacking.length === 0) rmSync(folder, { recursive: true, force: true });
+  if (missing === undefined) rmSync(folder, { recursive: true, force: true });
 });
 
 describe('the packages for Windows', () => {

@@ -9,6 +9,8 @@ import { packDeb } from '../../src-main/desktop/packaging/deb.ts';
 import { packLinuxApp } from '../../src-main/desktop/packaging/linux-app.ts';
 import { stage } from '../../src-main/desktop/packaging/stage.ts';
 import { startDisplay } from '../e2e/harness/display.ts';
+import { provisionRuntime } from '../e2e/runtime/provision.ts';
+import { missingTools, skipIfMissing, type Missing } from '../runner/missing.ts';
 import { electronForPackages } from './electron.ts';
 import { wrongFuses } from './fuses.ts';
 import { openWindow, readLicences } from './installed.ts';
@@ -29,16 +31,24 @@ const lab = (...args: string[]) =>
   run(path.join(installed, 'usr/bin/quorum-lab'), args, { cwd: folder, env: environment() });
 
 const isDebian = existsSync('/usr/bin/dpkg-deb');
+let missing: Missing | undefined;
 beforeEach((context) => {
-  if (!isDebian) context.skip('dpkg-deb, which makes the package, is on Debian and Ubuntu alone');
+  if (!isDebian) context.skip('only Debian and Ubuntu have dpkg-deb, which makes the package');
+  skipIfMissing(context, missing);
 });
 
 beforeAll(async () => {
-  if (!isDebian) return;
+  missing = missingTools({ zip: 'zip' });
+  if (!isDebian || missing !== undefined) return;
+  const runtime = await provisionRuntime((line) => console.error(line));
+  if (!runtime.available) {
+    missing = runtime;
+    return;
+  }
   folder = realpathSync(mkdtempSync(path.join(tmpdir(), 'quorum-lab-deb-')));
   const staged = path.join(folder, 'stage');
   stage(root, staged);
-  const app = await packLinuxApp(root, staged, folder, await electronForPackages());
+  const app = await packLinuxApp(root, staged, folder, await electronForPackages(runtime));
   const file = await packDeb(root, app, folder, 'zstd');
   rmSync(app, { recursive: true });
   installed = path.join(folder, 'installed');
@@ -47,7 +57,7 @@ beforeAll(async () => {
   control = (await run('dpkg-deb', ['--field', file])).stdout;
 }, 300_000);
 afterAll(() => {
-  if (isDebian) rmSync(folder, { recursive: true, force: true });
+  if (isDebian && missing === undefined) rmSync(folder, { recursive: true, force: true });
 });
 
 describe('the package for Debian', () => {
@@ -77,9 +87,9 @@ describe('the package for Debian', () => {
     expect(JSON.parse(stdout)).toMatchObject({ ok: true, engine: 'process' });
   }, 60_000);
 
-  it('shows in its window every licence, those of Chromium too', async () => {
+  it('shows in its window every licence, those of Chromium too', async (context) => {
     const display = await startDisplay();
-    if (!display.available) throw new Error(display.reason);
+    if (!display.available) return skipIfMissing(context, display);
     try {
       const program = path.join(installed, 'usr/lib/quorum-lab/quorum-lab-window');
       // The helper of the sandbox belongs to root only where the package was installed.

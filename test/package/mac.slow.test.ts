@@ -3,9 +3,10 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { packMacApp } from '../../src-main/desktop/packaging/mac.ts';
 import { stage } from '../../src-main/desktop/packaging/stage.ts';
+import { missingTools, skipIfMissing } from '../runner/missing.ts';
 import { wrongFuses } from './fuses.ts';
 import { macElectron } from './stand-ins.ts';
 
@@ -14,7 +15,11 @@ const root = path.resolve(import.meta.dirname, '../..');
 let folder: string;
 let bundle: string;
 
+const missing = missingTools({ zip: 'zip' });
+beforeEach((context) => skipIfMissing(context, missing));
+
 beforeAll(async () => {
+  if (missing !== undefined) return;
   folder = realpathSync(mkdtempSync(path.join(tmpdir(), 'quorum-lab-mac-')));
   const staged = path.join(folder, 'stage');
   stage(root, staged);
@@ -22,7 +27,9 @@ beforeAll(async () => {
   mkdirSync(electron);
   bundle = path.join(await packMacApp(root, staged, folder, {}, macElectron(electron)), 'Quorum Lab.app');
 }, 120_000);
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+afterAll(() => {
+  if (missing === undefined) rmSync(folder, { recursive: true, force: true });
+});
 
 describe('the bundle for macOS', () => {
   it('tells the system of traces and links', () => {

@@ -33,7 +33,9 @@ beforeAll(async () => {
   stage(root, staged);
   tarball = packNpm(staged, folder);
   const prefix = path.join(folder, 'prefix');
-  const args = ['install', '--global', '--prefer-offline', '--prefix', prefix, tarball];
+  // npm passes the checkout's `ignore-scripts` on to this process, but users do not have it.
+  const flags = ['--global', '--prefer-offline', '--ignore-scripts=false'];
+  const args = ['install', ...flags, '--prefix', prefix, tarball];
   const { stdout, stderr } = await run('npm', args, { cwd: empty });
   said = stdout + stderr;
   command = path.join(prefix, 'lib/node_modules/quorum-lab/out/main/cli.js');

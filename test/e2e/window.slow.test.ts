@@ -2,6 +2,7 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { expect, it } from 'vitest';
+import { skipIfMissing } from '../runner/missing.ts';
 import { expectAccessible } from './harness/accessible.ts';
 import { launchDesktop, obstacleTo } from './harness/launch.ts';
 import { shoot } from './harness/pictures.ts';
@@ -97,8 +98,7 @@ for (const kind of ['desktop', 'browser'] as const)
   });
 
 it('remembers its place', async (context) => {
-  const obstacle = obstacleTo('desktop');
-  if (obstacle) context.skip(obstacle);
+  skipIfMissing(context, obstacleTo('desktop'));
   const home = await mkdtemp(path.join(os.tmpdir(), 'quorum-lab-e2e-'));
   try {
     const first = await launchDesktop({ home });

@@ -1,6 +1,7 @@
 /** The drawing of the Timeline in the real desktop window: one window over one trace for all that can be seen in a saved run. */
 import type { Locator, Page } from 'playwright';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { skipIfMissing } from '../runner/missing.ts';
 import type { DrawnFrame } from '../../src-renderer/features/timeline/frame-log.ts';
 import { formatMoment } from '../../src-renderer/wording/time.ts';
 import { expectAccessible } from './harness/accessible.ts';
@@ -70,10 +71,7 @@ describe('the Timeline of a saved run (desktop)', () => {
     await lab.close();
     expect(complaints, 'the window complained').toEqual([]);
   });
-  beforeEach((context) => {
-    const obstacle = obstacleTo('desktop');
-    if (obstacle) context.skip(obstacle);
-  });
+  beforeEach((context) => skipIfMissing(context, obstacleTo('desktop')));
 
   /** Frames the run's last election, where there is something of everything, and goes to its beginning. */
   const frameElection = (): Promise<DrawnFrame> =>

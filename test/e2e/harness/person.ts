@@ -1,0 +1,71 @@
+/** Drives the main job as a user does, and counts the user's actions. */
+import type { Locator, Page } from 'playwright';
+import { expect } from 'vitest';
+
+/** The main job may cost a person no more than this. */
+export const ACTIONS_MAX = 8;
+export const MS_MAX = 60_000;
+export const WAIT_MS = 20_000;
+
+/** Counts what a person does: a click, or a key. */
+export class Person {
+  actions = 0;
+  readonly #page: Page;
+  readonly #startedAt = performance.now();
+
+  constructor(page: Page) {
+    this.#page = page;
+  }
+
+  get elapsedMs(): number {
+    return performance.now() - this.#startedAt;
+  }
+
+  async click(target: Locator): Promise<void> {
+    this.actions++;
+    await target.click({ timeout: WAIT_MS });
+  }
+
+  async press(key: string): Promise<void> {
+    this.actions++;
+    await this.#page.keyboard.press(key);
+  }
+
+  /** Moves the focus with Tab until it is on the target, then presses Enter. Moving about is not counted, pressing is. */
+  async enterOn(target: Locator): Promise<void> {
+    await target.waitFor({ timeout: WAIT_MS });
+    const isThere = () => target.evaluate((element) => element === document.activeElement);
+    for (let tabs = 0; !(await isThere()); tabs++) {
+      if (tabs > 60) throw new Error('Tab does not lead there');
+      await this.#page.keyboard.press('Tab');
+    }
+    await this.press('Enter');
+  }
+}
+
+const nodeBoxes = (page: Page) =>
+  page.getByRole('group', { name: 'Nodes of the cluster' }).getByRole('button');
+
+/** Number of the node that leads in a term above `term`, once one does. */
+export async function leaderAfter(page: Page, term: number): Promise<{ number: number; term: number }> {
+  const found: { number: number; term: number }[] = [];
+  await expect
+    .poll(
+      async () => {
+        found.length = 0;
+        for (const label of await nodeBoxes(page).evaluateAll((boxes) =>
+          boxes.map((box) => box.getAttribute('aria-description') ?? ''),
+        )) {
+          const match = /^n(\d).*\bleader\b.*?term (\d+)/.exec(label);
+          if (match && Number(match[2]) > term)
+            found.push({ number: Number(match[1]), term: Number(match[2]) });
+        }
+        return found.length;
+      },
+      { timeout: WAIT_MS },
+    )
+    .toBe(1);
+  const [leader] = found;
+  if (!leader) throw new Error('no leader');
+  return leader;
+}

@@ -1,0 +1,51 @@
+import path from 'node:path';
+import { expect, it } from 'vitest';
+import { lab } from '../cluster/the-lab.ts';
+import { expectAccessible } from './harness/accessible.ts';
+import { inEveryWindow } from './harness/every-window.ts';
+import { keepHandedOut } from './harness/handed-out.ts';
+import { ACTIONS_MAX, leaderAfter, Person, WAIT_MS } from './harness/person.ts';
+import { shoot } from './harness/pictures.ts';
+
+inEveryWindow('the main job', (open) => {
+  it('can be done from the keyboard alone, and what was done is saved as a scenario that does it again', async () => {
+    const window = await open();
+    const { page } = window;
+    const person = new Person(page);
+    await person.enterOn(page.getByRole('button', { name: 'Start a cluster' }));
+    const first = await leaderAfter(page, 0);
+    await person.press(String(first.number));
+    await person.press('K');
+    await leaderAfter(page, first.term);
+    await person.press('Shift+S');
+    await page.getByText('REPLAY', { exact: true }).waitFor({ timeout: WAIT_MS });
+    await person.enterOn(page.getByRole('button', { name: 'Home' }));
+    await person.enterOn(page.getByRole('button', { name: 'Open 5 nodes, workshop' }));
+    await person.press('Shift+E');
+    await expect
+      .poll(() => page.getByRole('status').textContent(), { timeout: WAIT_MS })
+      .toMatch(/^\d.*n\d.* term \d|n\d is elected/);
+    expect(person.actions).toBeLessThanOrEqual(ACTIONS_MAX);
+    await shoot(window, 'journey-end');
+
+    await page.keyboard.press('Alt+f');
+    const dialog = page.getByTestId('by-hand');
+    await dialog
+      .getByTestId('scenario-text')
+      .getByText(`kill: n${first.number}`)
+      .waitFor({ timeout: WAIT_MS });
+    await expectAccessible(page);
+    await shoot(window, 'by-hand');
+    const scenario = path.join(window.home, 'again.yaml');
+    const save = dialog.getByRole('button', { name: 'Save as scenario…' });
+    const name = await keepHandedOut(window, () => person.enterOn(save), scenario);
+    expect(name).toMatch(/\.yaml$/);
+    const trace = path.join(window.home, 'again.qlab');
+    const again = await lab('run', scenario, '--engine', 'simulation', '--trace', trace, '--json');
+    const result = JSON.parse(again.stdout) as { elections: { leader: string }[] };
+    expect(result).toMatchObject({ ok: true, failure: null, nodes: 5 });
+    // It is the leader that dies again; whether there is time for another one depends on their timers.
+    const leaders = result.elections.map(({ leader }) => leader);
+    expect(leaders.slice(-2)).toContain(`n${first.number}`);
+  });
+});

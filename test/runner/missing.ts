@@ -1,0 +1,31 @@
+/** Skips a test because software is missing, in a form from which the runner builds one install command. */
+import type { TestContext } from 'vitest';
+import { hasTool } from '../../src-main/desktop/packaging/tool.ts';
+
+export interface Missing {
+  readonly reason: string;
+  /** The Debian packages that provide it. Empty where no package does; the reason then includes the remedy. */
+  readonly packages: readonly string[];
+}
+
+declare module 'vitest' {
+  interface TaskMeta {
+    /** Set only on a test that was skipped for missing software. */
+    missingPackages?: readonly string[];
+  }
+}
+
+/** Does nothing if `missing` is undefined. */
+export function skipIfMissing(context: TestContext, missing: Missing | undefined): void {
+  if (missing === undefined) return;
+  context.task.meta.missingPackages = missing.packages;
+  context.skip(missing.reason);
+}
+
+/** @param tools the Debian package of each program that the test runs */
+export function missingTools(tools: Readonly<Record<string, string>>): Missing | undefined {
+  const absent = Object.entries(tools).filter(([tool]) => !hasTool(tool));
+  if (absent.length === 0) return undefined;
+  const names = absent.map(([tool]) => tool).join(', ');
+  return { reason: `not installed: ${names}`, packages: absent.map(([, name]) => name) };
+}

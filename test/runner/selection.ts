@@ -1,0 +1,90 @@
+/** Turns the arguments of `npm test` and `npm run test:slow` into the stages and test files to run. */
+import { existsSync, readdirSync } from 'node:fs';
+import path from 'node:path';
+
+/** `full` is the campaign: the files of both suites, at their full size. */
+export type Suite = 'quick' | 'slow' | 'full';
+
+/** Each is also a folder of `test`. */
+export const TEST_STAGES = ['unit', 'cluster', 'package', 'e2e'] as const;
+export const CHECK_STAGES = ['types', 'lint'] as const;
+
+export type TestStage = (typeof TEST_STAGES)[number];
+export type CheckStage = (typeof CHECK_STAGES)[number];
+
+export interface Selection {
+  readonly checks: readonly CheckStage[];
+  /** Only stages that have files. Paths are relative to the checkout and use forward slashes. */
+  readonly tests: readonly { readonly stage: TestStage; readonly files: readonly string[] }[];
+}
+
+/** The arguments select nothing. The message says what to type instead. */
+export class SelectionError extends Error {}
+
+const COMMANDS: Readonly<Record<Suite, string>> = {
+  quick: 'npm test',
+  slow: 'npm run test:slow',
+  full: 'npm run campaign:full',
+};
+
+const isInSuite = (suite: Suite, file: string): boolean =>
+  suite === 'full' || file.endsWith('.slow.test.ts') === (suite === 'slow');
+
+const isWithin = (file: string, place: string): boolean => file === place || file.startsWith(`${place}/`);
+
+const withSlashes = (file: string): string => file.replaceAll('\\', '/');
+
+function listTests(root: string): string[] {
+  return TEST_STAGES.flatMap((stage) =>
+    readdirSync(path.join(root, 'test', stage), { recursive: true, encoding: 'utf8' })
+      .filter((file) => file.endsWith('.test.ts'))
+      .map((file) => `test/${stage}/${withSlashes(file)}`),
+  ).sort();
+}
+
+/** The test files and folders that an argument stands for. A source path stands for the test folders that are named after its area. */
+function placesOf(root: string, argument: string): string[] {
+  if (TEST_STAGES.some((stage) => stage === argument)) return [`test/${argument}`];
+  const absolute = path.resolve(root, argument);
+  if (!existsSync(absolute)) {
+    const stages = [...CHECK_STAGES, ...TEST_STAGES].join(', ');
+    throw new SelectionError(`"${argument}" is neither a path nor a stage. The stages are ${stages}.`);
+  }
+  const place = withSlashes(path.relative(root, absolute));
+  const [top, area] = place.split('/');
+  if (top === 'src-renderer') return ['test/unit/window', 'test/e2e'];
+  if (place === '' || place === 'src-main') return ['test'];
+  return top === 'src-main' ? [`test/unit/${area}`, `test/${area}`] : [place];
+}
+
+function filesOf(root: string, suite: Suite, argument: string, all: readonly string[]): string[] {
+  const places = placesOf(root, argument);
+  const found = all.filter((file) => places.some((place) => isWithin(file, place)));
+  if (found.length === 0)
+    throw new SelectionError(`There are no tests in ${places.join(' or ')}. Name a stage or a test file.`);
+  const files = found.filter((file) => isInSuite(suite, file));
+  if (files.length > 0) return files;
+  const other = suite === 'quick' ? 'slow' : 'quick';
+  throw new SelectionError(`"${argument}" has only ${other} tests. Run: ${COMMANDS[other]} -- ${argument}`);
+}
+
+/**
+ * Without arguments the whole suite is selected, and the quick suite includes types and lint.
+ *
+ * @throws SelectionError if any argument selects nothing
+ */
+export function select(root: string, suite: Suite, args: readonly string[]): Selection {
+  const all = listTests(root);
+  const isWhole = args.length === 0;
+  const checks = CHECK_STAGES.filter((stage) => (isWhole ? suite === 'quick' : args.includes(stage)));
+  const wanted = new Set(
+    (isWhole ? ['test'] : args)
+      .filter((argument) => !checks.some((stage) => stage === argument))
+      .flatMap((argument) => filesOf(root, suite, argument, all)),
+  );
+  const tests = TEST_STAGES.map((stage) => ({
+    stage,
+    files: [...wanted].filter((file) => isWithin(file, `test/${stage}`)),
+  }));
+  return { checks, tests: tests.filter(({ files }) => files.length > 0) };
+}

@@ -1,0 +1,105 @@
+/** The commands of each stage. Every tool is started as a script of this Node, because Windows cannot spawn `node_modules/.bin/NAME`. */
+import { spawn } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import path from 'node:path';
+import type { CheckStage, Suite, TestStage } from './selection.ts';
+import type { Outcome } from './summary.ts';
+import { emptyTally, type Tally } from './tally.ts';
+
+export const root = path.resolve(import.meta.dirname, '../..');
+const CACHE = 'node_modules/.cache/checks';
+
+/** A script, relative to the checkout, and its arguments. */
+type Command = readonly [script: string, ...args: string[]];
+
+/** The native compiler takes a tenth of the time. ESLint and vue-tsc need the other one. */
+const TSC = 'node_modules/typescript-native/bin/tsc';
+const VITEST: Command = ['node_modules/vitest/vitest.mjs', 'run', '--config', 'test/vitest.config.ts'];
+
+/** ESLint does not notice when the code of a rule changes, so each version of the project's own rules has its own cache. */
+function lintCache(): string {
+  const folder = path.join(root, 'test/lint');
+  const hash = createHash('sha256');
+  for (const name of readdirSync(folder).sort()) hash.update(readFileSync(path.join(folder, name)));
+  return `${CACHE}/eslint-${hash.digest('hex').slice(0, 12)}`;
+}
+
+const COMMANDS: Readonly<Record<CheckStage | 'build', () => Command[]>> = {
+  types: () => [
+    [TSC, '-p', 'src-main'],
+    [TSC, '-p', 'src-main/desktop/preload'],
+    [
+      'node_modules/vue-tsc/bin/vue-tsc.js',
+      ...['-p', 'src-renderer', '--incremental', '--tsBuildInfoFile', `${CACHE}/renderer.tsbuildinfo`],
+    ],
+  ],
+  lint: () => [
+    ['node_modules/oxfmt/bin/oxfmt', '--check'],
+    [
+      'node_modules/eslint/bin/eslint.js',
+      ...['.', '--max-warnings', '0', '--cache', '--cache-strategy', 'content'],
+      ...['--cache-location', lintCache()],
+    ],
+  ],
+  build: () => [['src-main/desktop/launcher/build.ts', '--if-stale']],
+};
+
+/** @param collect receives the output; without it, the output goes to the terminal */
+function runCommand(
+  [script, ...args]: Command,
+  environment: Readonly<Record<string, string>>,
+  collect?: (text: string) => void,
+): Promise<number> {
+  const file = path.join(root, script);
+  if (!existsSync(file)) {
+    console.error(`${script} is missing. Run "npm ci" first.`);
+    return Promise.resolve(1);
+  }
+  return new Promise((resolve, reject) => {
+    const output = collect === undefined ? 'inherit' : 'pipe';
+    const child = spawn(process.execPath, [file, ...args], {
+      cwd: root,
+      stdio: ['ignore', output, output],
+      env: { ...process.env, ...environment },
+    });
+    for (const stream of [child.stdout, child.stderr]) stream?.setEncoding('utf8').on('data', collect!);
+    child.once('error', reject);
+    child.once('close', (code, signal) => {
+      if (signal) console.error(`${script} was killed by ${signal}.`);
+      resolve(code ?? 1);
+    });
+  });
+}
+
+const secondsSince = (startMs: number): number => (performance.now() - startMs) / 1000;
+
+/** Runs a stage that has no tests. A command's output is printed only if it fails, so stages can run side by side. */
+export async function runTools(stage: CheckStage | 'build'): Promise<Outcome> {
+  const startMs = performance.now();
+  let exitCode = 0;
+  for (const command of COMMANDS[stage]()) {
+    let output = '';
+    const code = await runCommand(command, {}, (text) => (output += text));
+    if (code !== 0) console.log(output.trimEnd());
+    exitCode ||= code;
+  }
+  return { stage, exitCode, seconds: secondsSince(startMs) };
+}
+
+/** Runs test files of one stage. Every stage but `unit` needs a current build. */
+export async function runTests(stage: TestStage, files: readonly string[], suite: Suite): Promise<Outcome> {
+  const startMs = performance.now();
+  const tallyFile = path.join(root, 'test/.results', `${suite}-${stage}.json`);
+  mkdirSync(path.dirname(tallyFile), { recursive: true });
+  rmSync(tallyFile, { force: true });
+  const reporters = ['--reporter', 'default', '--reporter', './test/runner/tally.ts'];
+  const exitCode = await runCommand([...VITEST, '--project', `${stage}*`, ...reporters, ...files], {
+    QUORUM_LAB_TALLY: tallyFile,
+    ...(suite === 'full' ? { QUORUM_LAB_FULL_SIZE: '1' } : {}),
+    // Built child processes start in half the time.
+    ...(stage === 'cluster' ? { QUORUM_LAB_CHILDREN: path.join(root, 'out/main') } : {}),
+  });
+  const tally = existsSync(tallyFile) ? (JSON.parse(readFileSync(tallyFile, 'utf8')) as Tally) : emptyTally();
+  return { stage, exitCode, seconds: secondsSince(startMs), tally };
+}
