@@ -11,7 +11,7 @@ const mocked = 'test/unit/**/*.mocked{,.slow}.test.ts';
 /** A cluster to which clients write without a pause takes all the processors there are: whatever runs beside it waits, and it waits for that. */
 const live = 'test/e2e/gallery-live.slow.test.ts';
 /** They measure times to the millisecond, or have many nodes that die and come back. */
-const alone = 'test/cluster/{faults-measured,heavy-scenarios,membership}.slow.test.ts';
+const alone = 'test/cluster/{faults-measured,heavy-scenarios,membership}.*.test.ts';
 /** Vitest would leave one processor to whoever watches, which is half of a small machine. */
 const maxWorkers = '100%';
 
@@ -23,7 +23,7 @@ const natively = { experimental: { viteModuleRunner: false, nodeLoader: false } 
 const inProcess = { isolate: false, maxWorkers, testTimeout: 20_000, hookTimeout: 20_000 } as const;
 const onProcesses = { ...natively, pool: 'forks', testTimeout: 120_000, hookTimeout: 60_000 } as const;
 
-const slowInWindows = 'test/e2e/**/*.slow.test.ts';
+const slowInWindows = 'test/e2e/**/*.{slow,campaign}.test.ts';
 const inWindows = {
   globalSetup: 'test/e2e/setup.ts',
   pool: 'forks',
@@ -34,14 +34,15 @@ const inWindows = {
 } as const;
 
 /**
- * Projects, picked with `--project`:
- * - `unit`: pure or in-process, in parallel; files share the modules that they load, which is most of the work. `unit-window` does so through
- *   Vite; `unit-mocked` does not share.
- * - `cluster`: real processes on real sockets and disks, three files at a time: they wait more than they compute, and what they assert holds on a
- *   busy machine; before them `cluster-alone`, one file at a time, which leaves lint and types the processor that they wait for;
- * - `e2e`: real windows over a finished build, two or three files at a time, each on a display of its own; then `e2e-live`, one file at a time;
- * - `package`: what people install, installed;
- * - `bench`: how fast and how dear it is. Not part of `npm test`: figures mean little while other things run.
+ * The projects say how files run; `test/run.ts` selects which files run.
+ * - `unit`: in-process and parallel. Files share their loaded modules, because loading is most of the work. `unit-window` loads them through
+ *   Vite, and `unit-mocked` does not share them.
+ * - `cluster`: real processes, sockets and disks, three files at a time. Their assertions hold on a busy machine. `cluster-alone` runs one file
+ *   at a time.
+ * - `e2e`: real windows over a build, two or three files at a time, each on its own display. `e2e-live` runs one file at a time, and
+ *   `e2e-quick` downloads no Electron.
+ * - `package`: builds and installs the packages.
+ * - `bench`: measures speed and cost. It is in neither suite, because the results mean little on a busy machine.
  */
 export default defineConfig({
   root,

@@ -14,13 +14,25 @@ import path from 'node:path';
 import Database from 'better-sqlite3';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { shippedScenario } from '../../src-main/scenarios/scenario.ts';
+import { sized } from '../full-size.ts';
 import { paced } from './a-scenario.ts';
 import { cli, lab, root } from './the-lab.ts';
 
 const DOCS = path.join(root, 'resources/docs');
+/** Applied in order. Other tests cover trials, planted bugs and options on processes, so the suite simulates them here. */
 const SHORTER: readonly (readonly [long: string, short: string])[] = [
   ['run random', 'run paced-random.yml'],
   ['run leader-crash', 'run paced-leader-crash.yml'],
+  ...sized(
+    [
+      ['simulate --schedules 10000', 'simulate --schedules 20'],
+      ['paxos --schedules 10000', 'paxos --schedules 20'],
+      ['--engine process', '--engine simulation'],
+      ['run bugs/commit-old-term', 'run bugs/commit-old-term --engine simulation'],
+      ['.yml --option', '.yml --engine simulation --option'],
+    ] as [string, string][],
+    [],
+  ),
   ['--for 24h', '--for 3s'],
   ['--schedules 10000', '--schedules 200'],
   ['experiment my.yaml', 'experiment my.yaml --trials 2 --quantiles 50'],

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Graded } from '../../src-main/exercises/model/graded.ts';
 import { resultsText } from '../../src-main/exercises/results-file.ts';
+import { sized } from '../full-size.ts';
 import { ScenarioFolder } from './a-scenario.ts';
 import { lab } from './the-lab.ts';
 
@@ -45,6 +46,7 @@ describe('an exercise on real processes', () => {
   it('is not solved by doing nothing, and every objective says why', async () => {
     const { code, said } = await json<Graded>(
       ...['exercise', 'run', EXERCISE, '--play', 'nothing', '--trace', folder.trace('nothing')],
+      ...['--engine', sized('simulation', 'process')],
     );
     expect(code).toBe(1);
     expect(said.objectives.map(({ verdict }) => verdict)).toEqual(['not-yet', 'not-yet']);

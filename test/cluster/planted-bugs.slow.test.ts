@@ -12,6 +12,7 @@ import { runSimulated } from '../../src-main/scenarios/run-simulated.ts';
 import { isExpectedUnder } from '../../src-main/scenarios/language/expectation.ts';
 import { bugScenarios, type Scenario } from '../../src-main/scenarios/scenario.ts';
 import { withBug } from '../../src-main/scenarios/with-bug.ts';
+import { isFullSize, sized } from '../full-size.ts';
 import { lab } from './the-lab.ts';
 
 let folder: string;
@@ -73,7 +74,7 @@ const broken = { ...sound, found: 'the bug' };
 
 /**
  * Some of the bugs that the simulation finds as well: one that needs a disk, one that stops progress, one of reads, and one of the messages of Paxos. The
- * campaign runs them all.
+ * suite runs the first, and `npm run campaign:scenarios` runs every bug on processes.
  */
 const ON_PROCESSES_TOO: readonly (readonly [string, ProtocolId])[] = [
   ['bugs/vote-not-durable', 'raft'],
@@ -90,14 +91,18 @@ describe('The scenario of a planted bug on real processes', () => {
   };
 
   // That nothing is found without the bug is seen below, in the simulation of the same steps.
-  it.each(ON_PROCESSES_TOO)('%s of %s breaks its rule, also in the saved trace', async (name, protocol) => {
-    const bug = bugs.find((one) => one.name === name && one.protocol === protocol);
-    if (bug === undefined) throw new Error(`there is no scenario ${name} of ${protocol}`);
-    expect(await run(runScenario, bug.scenario, bug)).toEqual(broken);
-    await check(bug);
-  });
+  it.each(ON_PROCESSES_TOO.slice(0, sized(1, Infinity)))(
+    '%s of %s breaks its rule, also in the saved trace',
+    async (name, protocol) => {
+      const bug = bugs.find((one) => one.name === name && one.protocol === protocol);
+      if (bug === undefined) throw new Error(`there is no scenario ${name} of ${protocol}`);
+      expect(await run(runScenario, bug.scenario, bug)).toEqual(broken);
+      await check(bug);
+    },
+  );
 
-  it.each(bugs.filter((bug) => !isSimulated(bug)))(
+  // The scenario for basic Paxos takes as long as the others together. The simulation's schedules find its bug as well.
+  it.each(bugs.filter((bug) => !isSimulated(bug) && (isFullSize || bug.protocol !== 'basic-paxos')))(
     '$name of $protocol breaks $rule, also in the saved trace, and nothing without the bug',
     async (bug) => {
       expect(await withAndWithout(runScenario, bug)).toEqual([broken, sound]);

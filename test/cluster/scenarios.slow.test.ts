@@ -1,6 +1,10 @@
-/** Every shipped scenario once on real processes. */
+/**
+ * Shipped scenarios on real processes. The unit tests run them all in the simulation, so the suite runs only those that the simulation cannot,
+ * and a sample of the others.
+ */
 import { afterAll, beforeAll, describe, it } from 'vitest';
 import { shippedScenarios } from '../../src-main/scenarios/scenario.ts';
+import { isFullSize } from '../full-size.ts';
 import { SCENARIO_MS_MAX, ScenarioFolder } from './a-scenario.ts';
 import { HEAVY } from './heavy-scenarios.ts';
 
@@ -8,13 +12,18 @@ let folder: ScenarioFolder;
 beforeAll(() => (folder = new ScenarioFolder()));
 afterAll(() => folder.remove());
 
-/** Other files run them: two look closer, and the heavy ones need a machine for themselves. */
-const elsewhere = ['leader-crash', 'membership', ...HEAVY];
+/** Other files run these. */
+const ELSEWHERE = ['leader-crash', 'membership', ...HEAVY];
+/** Together they cover held messages, partitions and restarts. `examples-in-docs.slow.test.ts` covers the nemesis. */
+const SAMPLE = ['figure-8', 'partition-and-heal'];
+
+const names = shippedScenarios()
+  .filter(({ name }) => !ELSEWHERE.includes(name))
+  .filter(
+    ({ name, scenario }) => isFullSize || SAMPLE.includes(name) || !scenario.engines.includes('simulation'),
+  )
+  .map(({ name }) => name);
 
 describe('shipped scenarios on real processes', () => {
-  it.concurrent.each(
-    shippedScenarios()
-      .map(({ name }) => name)
-      .filter((name) => !elsewhere.includes(name)),
-  )('%s is as it says', (name) => folder.expectMet(name), SCENARIO_MS_MAX);
+  it.concurrent.each(names)('%s meets its expectations', (name) => folder.expectMet(name), SCENARIO_MS_MAX);
 });

@@ -7,8 +7,9 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import { giveWay } from '../../src-main/cluster/priority.ts';
 import { measureThroughput, type Mode } from '../../src-main/bench/throughput.ts';
+import { sized } from '../full-size.ts';
 
-const plan = { nodes: 3, clients: [1, 4], seconds: 1, warmUpSeconds: 0.1, profile: 'raft-paper' };
+const plan = { nodes: 3, clients: sized([4], [1, 4]), seconds: 1, warmUpSeconds: 0.1, profile: 'raft-paper' };
 
 describe('measuring throughput', () => {
   it('measures real clusters with every number of clients, traced and not, and leaves nothing behind', async () => {
@@ -18,12 +19,11 @@ describe('measuring throughput', () => {
       const result = await measureThroughput({ ...plan, folder }, (mode, { clients }) =>
         told.push([mode, clients]),
       );
-      expect(told).toEqual([
-        ['traced', 1],
-        ['untraced', 1],
-        ['untraced', 4],
-        ['traced', 4],
-      ]);
+      expect(told).toEqual(
+        ['traced', 'untraced', 'untraced', 'traced']
+          .slice(0, 2 * plan.clients.length)
+          .map((mode, at) => [mode, plan.clients[Math.floor(at / 2)]]),
+      );
       expect(result).toMatchObject({ nodes: 3, valueBytes: 128, seconds: 1, profile: 'raft-paper' });
       for (const level of [...result.traced, ...result.untraced]) {
         const { opsPerSecond, acknowledged, p50Ms, p99Ms } = level;
@@ -33,10 +33,9 @@ describe('measuring throughput', () => {
         expect(p50Ms).toBeGreaterThan(0);
         expect(p99Ms).toBeGreaterThanOrEqual(p50Ms ?? Infinity);
       }
-      expect(result.traced.map(({ clients, gaps }) => [clients, gaps])).toEqual([
-        [1, 0],
-        [4, 0],
-      ]);
+      expect(result.traced.map(({ clients, gaps }) => [clients, gaps])).toEqual(
+        plan.clients.map((clients) => [clients, 0]),
+      );
       // An operation makes four events of its own, whatever it shares with others.
       for (const { events, acknowledged } of result.traced) expect(events).toBeGreaterThan(4 * acknowledged);
       expect(readdirSync(folder)).toEqual([]);

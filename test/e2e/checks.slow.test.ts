@@ -5,7 +5,7 @@ import type { Page } from 'playwright';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { brokenTrace } from './harness/broken-trace.ts';
 import { expectAccessible } from './harness/accessible.ts';
-import { inEveryWindow, inWindow } from './harness/every-window.ts';
+import { inAnyWindow, inWindow } from './harness/every-window.ts';
 import { FaultWindow } from './harness/fault-window.ts';
 import type { LabWindow } from './harness/launch.ts';
 import { simulatedTrace } from './harness/simulated-trace.ts';
@@ -33,7 +33,7 @@ async function openChecks(window: LabWindow): Promise<Page> {
   return page;
 }
 
-inEveryWindow('the checks of a run that broke a rule', (open) => {
+inAnyWindow('the checks of a run that broke a rule', (open) => {
   it('say which, with the events that show it, and lead from the contradiction into the Timeline', async () => {
     const window = await open({ open: [broken] });
     const page = await openChecks(window);

@@ -3,7 +3,7 @@ import { rmSync } from 'node:fs';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { duelTrace, type DuelTrace } from '../unit/trace/duel-trace.ts';
 import { expectAccessible } from './harness/accessible.ts';
-import { inEveryWindow, inWindow } from './harness/every-window.ts';
+import { inAnyWindow, inWindow } from './harness/every-window.ts';
 import { FaultWindow } from './harness/fault-window.ts';
 import { shootThemes } from './harness/pictures.ts';
 
@@ -17,7 +17,7 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(duel.folder, { recursive: true, force: true }));
 
-inEveryWindow('a recorded duel', (open) => {
+inAnyWindow('a recorded duel', (open) => {
   it('is told ballot by ballot, by keys, by mouse and in a table', async () => {
     const window = await open({ open: [duel.file] });
     const { page } = window;

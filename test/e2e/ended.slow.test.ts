@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { openTrace } from '../../src-main/trace/reader/open.ts';
 import type { KeyMoments } from '../../src-main/trace/model/queries.ts';
 import { expectAccessible } from './harness/accessible.ts';
-import { inEveryWindow } from './harness/every-window.ts';
+import { inAnyWindow } from './harness/every-window.ts';
 import { shoot, shootThemes } from './harness/pictures.ts';
 import { simulatedTrace } from './harness/simulated-trace.ts';
 
@@ -21,7 +21,7 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(path.dirname(file), { recursive: true, force: true }));
 
-inEveryWindow('a run that is over', (open) => {
+inAnyWindow('a run that is over', (open) => {
   it('opens where its leader was lost, and leads to its other key moments by mouse and by keys', async () => {
     const window = await open({ open: [file] });
     const { page } = window;

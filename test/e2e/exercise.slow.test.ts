@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 import type { GradedRun } from '../../src-main/exercises/model/graded.ts';
 import { readResults, resultsText } from '../../src-main/exercises/results-file.ts';
 import { expectAccessible } from './harness/accessible.ts';
-import { inEveryWindow } from './harness/every-window.ts';
+import { inAnyWindow, inEveryWindow } from './harness/every-window.ts';
 import { keepHandedOut } from './harness/handed-out.ts';
 import { shootThemes } from './harness/pictures.ts';
 
@@ -23,7 +23,7 @@ const panel = (page: Page) => page.getByRole('region', { name: 'Exercise', exact
 const press = (page: Page, name: string | RegExp) =>
   page.getByRole('button', { name }).first().click({ timeout: WAIT_MS });
 
-inEveryWindow('an exercise', (open) => {
+inAnyWindow('an exercise', (open) => {
   it('is begun, guessed at, done and explained, and can be begun again', async () => {
     const window = await open();
     const { page } = window;
@@ -77,7 +77,10 @@ inEveryWindow('an exercise', (open) => {
     await press(page, 'Exercises');
     await page.getByRole('img', { name: 'solved' }).or(page.getByLabel('solved')).first().waitFor();
   });
+});
 
+// Each host saves files in its own way.
+inEveryWindow('an exercise', (open) => {
   it('is handed in, and whoever teaches lays the results together', async () => {
     const window = await open();
     const { page } = window;

@@ -1,6 +1,7 @@
-/** Exercises on real clusters, solved as a person does who has read the hints. `exercise.test.ts` looks closer at one. */
+/** Exercises on real clusters, solved as a person does who has read the hints. `exercise.slow.test.ts` looks closer at one. */
 import type { Page } from 'playwright';
 import { it } from 'vitest';
+import { isFullSize } from '../full-size.ts';
 import { expectAccessible } from './harness/accessible.ts';
 import { inWindow } from './harness/every-window.ts';
 import { shootThemes } from './harness/pictures.ts';
@@ -106,29 +107,35 @@ const EXERCISES: readonly Solving[] = [
   },
 ];
 
+/** Together they use held messages, node buttons, the exercise's own buttons and a bonus task. The unit tests solve every exercise. */
+const SAMPLE = ['An election, message by message', 'Ask the old leader'];
+
 inWindow('browser', 'an exercise is solved by mouse:', (open) => {
-  it.each(EXERCISES)('$title', async ({ title, guess, presses, bonus = [] }) => {
-    const window = await open();
-    const { page } = window;
-    await press(page, 'Exercises');
-    await press(page, `Begin ${title}`);
-    await press(page, guess);
-    const panel = page.getByRole('region', { name: 'Exercise', exact: true });
-    const pressAll = async (all: readonly Press[]): Promise<void> => {
-      for (const next of all) {
-        if (typeof next === 'object' && 'says' in next)
-          await panel.getByText(next.says).waitFor({ timeout: WAIT_MS });
-        else await press(page, next);
-      }
-    };
-    await pressAll(presses);
-    await page.getByTestId('exercise-solved').waitFor({ timeout: WAIT_MS });
-    if (bonus.length === 0) return;
-    await press(page, 'Bonus task');
-    await pressAll(bonus);
-    await expectAccessible(page);
-    await shootThemes(window, 'exercise-bonus');
-  });
+  it.each(EXERCISES.filter(({ title }) => isFullSize || SAMPLE.includes(title)))(
+    '$title',
+    async ({ title, guess, presses, bonus = [] }) => {
+      const window = await open();
+      const { page } = window;
+      await press(page, 'Exercises');
+      await press(page, `Begin ${title}`);
+      await press(page, guess);
+      const panel = page.getByRole('region', { name: 'Exercise', exact: true });
+      const pressAll = async (all: readonly Press[]): Promise<void> => {
+        for (const next of all) {
+          if (typeof next === 'object' && 'says' in next)
+            await panel.getByText(next.says).waitFor({ timeout: WAIT_MS });
+          else await press(page, next);
+        }
+      };
+      await pressAll(presses);
+      await page.getByTestId('exercise-solved').waitFor({ timeout: WAIT_MS });
+      if (bonus.length === 0) return;
+      await press(page, 'Bonus task');
+      await pressAll(bonus);
+      await expectAccessible(page);
+      await shootThemes(window, 'exercise-bonus');
+    },
+  );
 });
 
 async function press(page: Page, name: string | RegExp): Promise<void> {

@@ -1,5 +1,6 @@
 /** Every fault of connections and disks is done in the window, by mouse or by key, and its effect is seen. */
 import { expect, it } from 'vitest';
+import { itInCampaign } from '../full-size.ts';
 import type { FaultWindow } from './harness/fault-window.ts';
 import { inCluster } from './harness/in-cluster.ts';
 
@@ -17,64 +18,70 @@ async function linkReasons(window: FaultWindow, node: string, fromNs: number): P
 }
 
 inCluster('faults on connections', (whole) => {
-  it('are done to links and show in frames refused, connections lost and messages that never arrive', async () => {
-    const window = await whole(8);
-    /** Nodes stand for another leader when they hear too little from theirs, so each fault finds the one of its time. */
-    const begin = async () => {
-      await window.heal();
-      const leader = await window.leader();
-      const [follower = ''] = await window.followers(leader);
-      return { leader, follower, fromNs: await window.now() };
-    };
-    const messages = async (from: string, to: string, fromNs: number) => {
-      const { rows } = await window.query('messages', {
-        fromNs,
-        toNs: await window.now(),
-        limit: 4_000,
-        heartbeats: true,
-        filter: { nodes: [from] },
+  // `test/cluster/faults.slow.test.ts` covers these effects, and the next test covers the forms.
+  itInCampaign(
+    'are done to links and show in frames refused, connections lost and messages that never arrive',
+    async () => {
+      const window = await whole(8);
+      /** Nodes stand for another leader when they hear too little from theirs, so each fault finds the one of its time. */
+      const begin = async () => {
+        await window.heal();
+        const leader = await window.leader();
+        const [follower = ''] = await window.followers(leader);
+        return { leader, follower, fromNs: await window.now() };
+      };
+      const messages = async (from: string, to: string, fromNs: number) => {
+        const { rows } = await window.query('messages', {
+          fromNs,
+          toNs: await window.now(),
+          limit: 4_000,
+          heartbeats: true,
+          filter: { nodes: [from] },
+        });
+        return rows.filter((row) => row.from === from && row.to === to && row.sentNs > fromNs);
+      };
+
+      const corrupted = await begin();
+      await window.onLinks([`${corrupted.leader}>${corrupted.follower}`], 'corrupt', {
+        'of the frames': '20',
       });
-      return rows.filter((row) => row.from === from && row.to === to && row.sentNs > fromNs);
-    };
+      await window.until('a frame refused for its checksum', async () => {
+        const reasons = await linkReasons(window, corrupted.follower, corrupted.fromNs);
+        return reasons.some((reason) => reason.includes('bad checksum')) || undefined;
+      });
 
-    const corrupted = await begin();
-    await window.onLinks([`${corrupted.leader}>${corrupted.follower}`], 'corrupt', { 'of the frames': '20' });
-    await window.until('a frame refused for its checksum', async () => {
-      const reasons = await linkReasons(window, corrupted.follower, corrupted.fromNs);
-      return reasons.some((reason) => reason.includes('bad checksum')) || undefined;
-    });
+      const broken = await begin();
+      await window.byKey('reset', 'Alt+t', [`${broken.leader}>${broken.follower}`], { every: '400' });
+      await window.until('more than one reset', async () => {
+        const reasons = await linkReasons(window, broken.follower, broken.fromNs);
+        return reasons.filter((reason) => reason.includes('reset (f')).length > 1 || undefined;
+      });
 
-    const broken = await begin();
-    await window.byKey('reset', 'Alt+t', [`${broken.leader}>${broken.follower}`], { every: '400' });
-    await window.until('more than one reset', async () => {
-      const reasons = await linkReasons(window, broken.follower, broken.fromNs);
-      return reasons.filter((reason) => reason.includes('reset (f')).length > 1 || undefined;
-    });
+      const sliced = await begin();
+      await window.onLinks([`${sliced.leader}>${sliced.follower}`], 'slice', {
+        'slices of': '40',
+        'gaps of': '40',
+      });
+      await window.until('a frame that takes as long as its slices', async () => {
+        const rows = await messages(sliced.leader, sliced.follower, sliced.fromNs);
+        return (
+          rows.some(({ sentNs, arrivedNs }) => arrivedNs !== null && arrivedNs - sentNs > 100e6) || undefined
+        );
+      });
 
-    const sliced = await begin();
-    await window.onLinks([`${sliced.leader}>${sliced.follower}`], 'slice', {
-      'slices of': '40',
-      'gaps of': '40',
-    });
-    await window.until('a frame that takes as long as its slices', async () => {
-      const rows = await messages(sliced.leader, sliced.follower, sliced.fromNs);
-      return (
-        rows.some(({ sentNs, arrivedNs }) => arrivedNs !== null && arrivedNs - sentNs > 100e6) || undefined
-      );
-    });
-
-    const forgotten = await begin();
-    await window.byKey('half-open', 'Alt+e', [`${forgotten.follower}>${forgotten.leader}`]);
-    await window.until('messages written into a connection that is forgotten', async () => {
-      const rows = await messages(forgotten.follower, forgotten.leader, forgotten.fromNs);
-      const heard = rows.filter(({ arrivedNs }) => arrivedNs !== null).map(({ sentNs }) => sentNs);
-      // Messages that were sent last may still be on their way.
-      const [lastHeardNs, secondAgoNs] = [Math.max(0, ...heard), (await window.now()) - 1e9];
-      const unheard = rows.filter(({ sentNs }) => sentNs > lastHeardNs && sentNs < secondAgoNs);
-      return unheard.length >= 5 || undefined;
-    });
-    await window.heal();
-  });
+      const forgotten = await begin();
+      await window.byKey('half-open', 'Alt+e', [`${forgotten.follower}>${forgotten.leader}`]);
+      await window.until('messages written into a connection that is forgotten', async () => {
+        const rows = await messages(forgotten.follower, forgotten.leader, forgotten.fromNs);
+        const heard = rows.filter(({ arrivedNs }) => arrivedNs !== null).map(({ sentNs }) => sentNs);
+        // Messages that were sent last may still be on their way.
+        const [lastHeardNs, secondAgoNs] = [Math.max(0, ...heard), (await window.now()) - 1e9];
+        const unheard = rows.filter(({ sentNs }) => sentNs > lastHeardNs && sentNs < secondAgoNs);
+        return unheard.length >= 5 || undefined;
+      });
+      await window.heal();
+    },
+  );
 
   it('that are noticed late to be closed, show in when the other end says so', async () => {
     const window = await whole();

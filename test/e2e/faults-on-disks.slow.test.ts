@@ -1,5 +1,6 @@
 /** Every fault of disks is done in the window, by mouse or by key; what the node says of its disk, and that it stays out, is seen. */
 import { expect, it } from 'vitest';
+import { itInCampaign } from '../full-size.ts';
 import { inWindow } from './harness/every-window.ts';
 import { FaultWindow } from './harness/fault-window.ts';
 import { inCluster } from './harness/in-cluster.ts';
@@ -7,75 +8,79 @@ import { inCluster } from './harness/in-cluster.ts';
 const WAIT_MS = 20_000;
 
 inCluster('faults on disks', (whole) => {
-  it('slow it, fail it, fill it, take what was not synced, and kill at a point of a write', async () => {
-    const window = await whole(8);
-    const { page } = window;
-    const [a = '', b = '', c = '', d = ''] = await window.followers();
-    const status = (node: string) => window.box(node).getAttribute('data-status');
-    const inspector = page.getByRole('complementary', { name: 'Inspector' });
+  // `test/cluster/disk-faults.slow.test.ts` covers these effects, and the next test covers the forms.
+  itInCampaign(
+    'slow it, fail it, fill it, take what was not synced, and kill at a point of a write',
+    async () => {
+      const window = await whole(8);
+      const { page } = window;
+      const [a = '', b = '', c = '', d = ''] = await window.followers();
+      const status = (node: string) => window.box(node).getAttribute('data-status');
+      const inspector = page.getByRole('complementary', { name: 'Inspector' });
 
-    await window.onNode(a, 'slow-disk', { 'longer by: form': 'fixed', 'longer by: milliseconds': '300' });
-    await window.until('a write that took that long', async () => {
-      const node = (await window.state()).nodes.find(({ id }) => id === a);
-      return (node?.lastSyncNs ?? 0) >= 300e6 || undefined;
-    });
-
-    await window.onNode(b, 'kill', { at: 'append-after-write' });
-    await expect.poll(() => status(b), { timeout: WAIT_MS }).toBe('killed');
-
-    await window.byKey('failing-sync', 'Alt+Shift+S', [c]);
-    await expect.poll(() => status(c), { timeout: WAIT_MS }).toBe('failed');
-    await page.keyboard.press('Escape');
-    await page.keyboard.press(c.slice(1));
-    await inspector
-      .getByText(/a write failed \(EIO.*so it is unknown what is durable/)
-      .first()
-      .waitFor();
-    await window.heal();
-
-    await window.onNode(d, 'full-disk');
-    await expect.poll(() => status(d), { timeout: WAIT_MS }).toBe('failed');
-    await inspector
-      .getByText(/full.*Free space on that disk/)
-      .first()
-      .waitFor();
-
-    await window.onNode(c, 'lying-disk');
-    await page.getByTestId('node-fault').filter({ hasText: 'lying disk' }).waitFor();
-    const lengthBefore = (await window.state()).nodes.find(({ id }) => id === c)?.lastIndex ?? 0;
-    await window.until('writes that it has only said to be synced', async () => {
-      const node = (await window.state()).nodes.find(({ id }) => id === c);
-      return (node && node.lastIndex > lengthBefore + 20) || undefined;
-    });
-    await window.byKey('power-loss', 'Alt+Shift+P', [c], { 'of the unsynced, stays': '0' });
-    await expect.poll(() => status(c), { timeout: WAIT_MS }).toBe('killed');
-    const diedWith = (await window.state()).nodes.find(({ id }) => id === c)?.lastIndex ?? 0;
-    const fromNs = await window.now();
-    await page.keyboard.press(c.slice(1));
-    await page.keyboard.press('r');
-    const found = await window.until('what it finds when the power is back', async () => {
-      const { events } = await window.query('events', {
-        fromNs,
-        toNs: await window.now(),
-        limit: 10,
-        filter: { kinds: ['node-started'], sources: [c] },
+      await window.onNode(a, 'slow-disk', { 'longer by: form': 'fixed', 'longer by: milliseconds': '300' });
+      await window.until('a write that took that long', async () => {
+        const node = (await window.state()).nodes.find(({ id }) => id === a);
+        return (node?.lastSyncNs ?? 0) >= 300e6 || undefined;
       });
-      const [started] = events;
-      return started?.event.kind === 'node-started' ? started.event : undefined;
-    });
-    expect(found.lastIndex).toBeLessThan(diedWith);
-    await window.heal();
 
-    // Its leader believes that it has what it lost; the next one asks it again.
-    const [next = ''] = (await window.followers()).filter((node) => node !== c);
-    await window.box(next).click();
-    await page.keyboard.press('m');
-    await expect.poll(() => window.leader(), { timeout: WAIT_MS }).toBe(next);
-    await window.until('what it had lost', async () => {
-      const node = (await window.state()).nodes.find(({ id }) => id === c);
-      return (node && node.lastIndex >= diedWith) || undefined;
-    });
-  });
+      await window.onNode(b, 'kill', { at: 'append-after-write' });
+      await expect.poll(() => status(b), { timeout: WAIT_MS }).toBe('killed');
+
+      await window.byKey('failing-sync', 'Alt+Shift+S', [c]);
+      await expect.poll(() => status(c), { timeout: WAIT_MS }).toBe('failed');
+      await page.keyboard.press('Escape');
+      await page.keyboard.press(c.slice(1));
+      await inspector
+        .getByText(/a write failed \(EIO.*so it is unknown what is durable/)
+        .first()
+        .waitFor();
+      await window.heal();
+
+      await window.onNode(d, 'full-disk');
+      await expect.poll(() => status(d), { timeout: WAIT_MS }).toBe('failed');
+      await inspector
+        .getByText(/full.*Free space on that disk/)
+        .first()
+        .waitFor();
+
+      await window.onNode(c, 'lying-disk');
+      await page.getByTestId('node-fault').filter({ hasText: 'lying disk' }).waitFor();
+      const lengthBefore = (await window.state()).nodes.find(({ id }) => id === c)?.lastIndex ?? 0;
+      await window.until('writes that it has only said to be synced', async () => {
+        const node = (await window.state()).nodes.find(({ id }) => id === c);
+        return (node && node.lastIndex > lengthBefore + 20) || undefined;
+      });
+      await window.byKey('power-loss', 'Alt+Shift+P', [c], { 'of the unsynced, stays': '0' });
+      await expect.poll(() => status(c), { timeout: WAIT_MS }).toBe('killed');
+      const diedWith = (await window.state()).nodes.find(({ id }) => id === c)?.lastIndex ?? 0;
+      const fromNs = await window.now();
+      await page.keyboard.press(c.slice(1));
+      await page.keyboard.press('r');
+      const found = await window.until('what it finds when the power is back', async () => {
+        const { events } = await window.query('events', {
+          fromNs,
+          toNs: await window.now(),
+          limit: 10,
+          filter: { kinds: ['node-started'], sources: [c] },
+        });
+        const [started] = events;
+        return started?.event.kind === 'node-started' ? started.event : undefined;
+      });
+      expect(found.lastIndex).toBeLessThan(diedWith);
+      await window.heal();
+
+      // Its leader believes that it has what it lost; the next one asks it again.
+      const [next = ''] = (await window.followers()).filter((node) => node !== c);
+      await window.box(next).click();
+      await page.keyboard.press('m');
+      await expect.poll(() => window.leader(), { timeout: WAIT_MS }).toBe(next);
+      await window.until('what it had lost', async () => {
+        const node = (await window.state()).nodes.find(({ id }) => id === c);
+        return (node && node.lastIndex >= diedWith) || undefined;
+      });
+    },
+  );
 
   it('damage it, turn it back and empty it: the node says so, stays out, and comes back on a new disk as a learner', async () => {
     const window = await whole(8);

@@ -2,7 +2,7 @@
 import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { expectAccessible } from './harness/accessible.ts';
-import { inEveryWindow } from './harness/every-window.ts';
+import { inAnyWindow } from './harness/every-window.ts';
 import { shoot, shootAll } from './harness/pictures.ts';
 
 const WAIT_MS = 20_000;
@@ -15,7 +15,7 @@ const rows = (page: Page) => page.getByRole('button', { name: `Open ${TITLE}` })
 /** The cursor's moment, as the address has it. */
 const atNs = (page: Page) => Number(new URL(page.url()).searchParams.get('at'));
 
-inEveryWindow('the first run', (open) => {
+inAnyWindow('the first run', (open) => {
   it('shows a recorded crash by one click, plays it with its captions, and leads to a cluster of one’s own', async () => {
     const window = await open();
     const { page } = window;

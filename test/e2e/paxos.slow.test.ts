@@ -4,7 +4,7 @@ import path from 'node:path';
 import type { Page } from 'playwright';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { expectAccessible } from './harness/accessible.ts';
-import { inEveryWindow } from './harness/every-window.ts';
+import { inAnyWindow } from './harness/every-window.ts';
 import { FaultWindow } from './harness/fault-window.ts';
 import { paxosTrace, type PaxosTrace } from './harness/paxos-trace.ts';
 import { LIVE_LOOKS_MAX, shoot, shootThemes } from './harness/pictures.ts';
@@ -122,7 +122,7 @@ inOneWindow('desktop', 'a run of Paxos', (look) => {
   });
 });
 
-inEveryWindow('a running cluster of Paxos', (open) => {
+inAnyWindow('a running cluster of Paxos', (open) => {
   it('fills slots and ballots while it runs, and outlives its leader', async () => {
     const window = await open();
     const { page } = window;

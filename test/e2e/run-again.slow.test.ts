@@ -7,8 +7,10 @@ import { beginningOf } from '../../src-main/scenarios/beginning.ts';
 import { runHeader } from '../../src-main/scenarios/header.ts';
 import { runSimulated } from '../../src-main/scenarios/run-simulated.ts';
 import { readScenarioText } from '../../src-main/scenarios/scenario.ts';
+import { sized } from '../full-size.ts';
 import { expectAccessible } from './harness/accessible.ts';
 import { FaultWindow } from './harness/fault-window.ts';
+import type { WindowKind } from './harness/launch.ts';
 import { shoot, shootAll, shootThemes } from './harness/pictures.ts';
 import { inSharedWindow } from './harness/shared-window.ts';
 
@@ -38,7 +40,7 @@ beforeAll(async () => {
 }, 60_000);
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-for (const kind of ['desktop', 'browser'] as const)
+for (const kind of sized<WindowKind[]>(['desktop'], ['desktop', 'browser']))
   inSharedWindow(kind, 'running a run again', (share) => {
     it('simulates it with Paxos from its own menu, and says what both cost', async () => {
       const { window } = await share({ open: [simulated] });

@@ -58,7 +58,7 @@ describe('the npm package', () => {
   });
 
   it('runs a scenario on real processes, and speaks of itself by its name', async () => {
-    const { stdout } = await lab('run', 'leader-crash', '--json');
+    const { stdout } = await lab('run', 'stale-read', '--json');
     expect(JSON.parse(stdout)).toMatchObject({ ok: true, engine: 'process' });
     expect((await lab('--help')).stdout).toMatch(/^Usage: quorum-lab /);
     expect((await lab('doctor')).stdout).not.toMatch(/npm (run|start|ci)/);

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 
-/** `full` is the campaign: the files of both suites, at their full size. */
+/** `full` is the campaign: every test file, at its full size. */
 export type Suite = 'quick' | 'slow' | 'full';
 
 /** Each is also a folder of `test`. */
@@ -27,8 +27,11 @@ const COMMANDS: Readonly<Record<Suite, string>> = {
   full: 'npm run campaign:full',
 };
 
-const isInSuite = (suite: Suite, file: string): boolean =>
-  suite === 'full' || file.endsWith('.slow.test.ts') === (suite === 'slow');
+/** The smallest suite that includes the file. */
+function suiteOf(file: string): Suite {
+  if (file.endsWith('.campaign.test.ts')) return 'full';
+  return file.endsWith('.slow.test.ts') ? 'slow' : 'quick';
+}
 
 const isWithin = (file: string, place: string): boolean => file === place || file.startsWith(`${place}/`);
 
@@ -62,10 +65,10 @@ function filesOf(root: string, suite: Suite, argument: string, all: readonly str
   const found = all.filter((file) => places.some((place) => isWithin(file, place)));
   if (found.length === 0)
     throw new SelectionError(`There are no tests in ${places.join(' or ')}. Name a stage or a test file.`);
-  const files = found.filter((file) => isInSuite(suite, file));
+  const files = found.filter((file) => suite === 'full' || suiteOf(file) === suite);
   if (files.length > 0) return files;
-  const other = suite === 'quick' ? 'slow' : 'quick';
-  throw new SelectionError(`"${argument}" has only ${other} tests. Run: ${COMMANDS[other]} -- ${argument}`);
+  const command = `${COMMANDS[suiteOf(found[0]!)]} -- ${argument}`;
+  throw new SelectionError(`"${argument}" has no tests in the ${suite} suite. Run: ${command}`);
 }
 
 /**

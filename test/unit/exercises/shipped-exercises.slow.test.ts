@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { shippedExercise, shippedExercises } from '../../../src-main/exercises/exercise.ts';
 import { prove } from '../../../src-main/exercises/proof.ts';
+import { sized } from '../../full-size.ts';
 import { played } from './an-exercise.ts';
 
 describe('shipped exercises', () => {
@@ -10,7 +11,7 @@ describe('shipped exercises', () => {
     '%s is sound',
     async (_, exercise) => {
       // Each seed brings another of its bugs.
-      const seeds = exercise.bugs?.map((_, at) => at) ?? [3, 4];
+      const seeds = exercise.bugs?.map((_, at) => at) ?? sized([3], [3, 4]);
       const { problems, solution, bonus, decoys } = await prove(exercise, seeds);
       expect(problems).toEqual([]);
       expect(solution).toMatchObject({ runs: seeds.length, solved: seeds.length });

@@ -16,6 +16,7 @@ for (const file of [
   'test/unit/node-names/names.test.ts',
   'test/unit/window/keys.test.ts',
   'test/cluster/crash.test.ts',
+  'test/cluster/soak.campaign.test.ts',
   'test/package/deb.slow.test.ts',
   'test/e2e/journey.test.ts',
 ]) {
@@ -31,7 +32,7 @@ function selected(suite: Suite, ...args: string[]) {
 it('puts every test file in exactly one suite, and types and lint in the quick one', () => {
   expect(selected('quick')).toEqual(['types', 'lint', 'names', 'host', 'keys', 'crash', 'journey']);
   expect(selected('slow')).toEqual(['many.slow', 'deb.slow']);
-  expect(selected('full')).toHaveLength(7);
+  expect(selected('full')).toHaveLength(8);
 });
 
 it.each([
@@ -48,8 +49,9 @@ it.each([
 
 it.each([
   ['quick', 'units', '"units" is neither a path nor a stage. The stages are types, lint, unit'],
-  ['quick', 'package', 'has only slow tests. Run: npm run test:slow -- package'],
-  ['slow', 'test/e2e', 'has only quick tests. Run: npm test -- test/e2e'],
+  ['quick', 'package', 'has no tests in the quick suite. Run: npm run test:slow -- package'],
+  ['slow', 'test/e2e', 'has no tests in the slow suite. Run: npm test -- test/e2e'],
+  ['slow', 'test/cluster/soak.campaign.test.ts', 'Run: npm run campaign:full -- test/cluster/soak'],
   ['quick', 'src-main/api', 'There are no tests in test/unit/api or test/api.'],
 ] as const)('refuses to run nothing: %s suite, %s', (suite, argument, message) => {
   expect(() => select(root, suite, ['unit', argument])).toThrow(message);

@@ -6,6 +6,7 @@ import { simulatedBugsOf, type Bug } from '../../../src-main/simulation/schedule
 import { drawSchedule } from '../../../src-main/simulation/schedule/draw.ts';
 import { readSchedule } from '../../../src-main/simulation/schedule/read.ts';
 import type { Schedule } from '../../../src-main/simulation/schedule/schedule.ts';
+import { sized } from '../../full-size.ts';
 
 const ASKED = {
   paxos: ['campaign', 'fault', 'forget-leader', 'snapshot'],
@@ -17,14 +18,14 @@ describe.each(PROTOCOLS)('random schedules of %s', (protocol) => {
   it('break no rule', async () => {
     const plan = {
       firstSeed: 1_000,
-      schedules: 300,
+      schedules: sized(60, 300),
       workers: 2,
       request: { protocol },
       violationsMax: 1,
     } as const;
     const { violations, messages } = await runCampaign(plan);
     expect(violations).toEqual([]);
-    expect(messages / 300).toBeGreaterThan(300);
+    expect(messages / plan.schedules).toBeGreaterThan(300);
   });
 
   it('ask nobody for what the protocol does not have', () => {

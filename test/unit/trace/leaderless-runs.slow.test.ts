@@ -7,9 +7,10 @@ import { drawSchedule } from '../../../src-main/simulation/schedule/draw.ts';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { sqlIn } from '../../golden/docs/sql.ts';
+import { sized } from '../../full-size.ts';
 import { sampleHeader } from './sample-run.ts';
 
-const RUNS = 200;
+const RUNS = sized(60, 200);
 /** A leader steps down in the very moment in which it commits. */
 const AT_ONCE = 900;
 const PARTS = `number, lost_ns, started_ns, first_candidacy_ns, elected_ns, first_commit_ns, detection_ms, campaign_ms, first_commit_ms, downtime_ms`;
@@ -40,5 +41,5 @@ it(`leaderless time and its parts are what SQL finds in the events, in ${RUNS} r
     rmSync(folder, { recursive: true, force: true });
   }
   // Every way to end was there, so that none of them agrees for want of a case.
-  for (const end of ['commit', 'election', 'quorum']) expect(ends.get(end), end).toBeGreaterThan(5);
+  for (const end of ['commit', 'election', 'quorum']) expect(ends.get(end), end).toBeGreaterThan(RUNS / 40);
 }, 240_000);

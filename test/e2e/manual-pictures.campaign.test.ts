@@ -1,6 +1,6 @@
 /**
- * The pictures of the manual, taken in the real window. `npm run docs:pictures` makes them anew; other runs only look whether all that they
- * show is still there.
+ * Takes the manual's screenshots in the real window. Only `npm run docs:pictures` writes the files; the campaign checks that the views still
+ * open.
  */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
