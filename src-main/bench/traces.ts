@@ -109,7 +109,7 @@ async function measureOpening(file: string, reaper: Reaper): Promise<number> {
     const trace = await ReaderProcess.open(file, reaper);
     await trace.query('info', {});
     best = Math.min(best, performance.now() - startedMs);
-    trace.close();
+    await trace.close();
   }
   return round(best);
 }
@@ -152,7 +152,7 @@ async function measureAnswers({ seed, file }: TraceBenchPlan, reaper: Reaper): P
       zooms,
     };
   } finally {
-    trace.close();
+    await trace.close();
   }
 }
 

@@ -67,7 +67,7 @@ async function keep(file: string, found: TraceCheck, reaper: Reaper): Promise<vo
   } catch (error) {
     throw new UsageError((error as Error).message);
   } finally {
-    reader.close();
+    await reader.close();
   }
 }
 

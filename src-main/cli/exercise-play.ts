@@ -7,7 +7,7 @@ import { playOf } from '../exercises/exercise-scenario.ts';
 import { gradeTrace, type AskTrace } from '../exercises/graded-trace.ts';
 import type { Part, Played, Player } from '../exercises/play.ts';
 import { makeScratch } from '../runtime/scratch.ts';
-import { beginningOf } from '../scenarios/beginning.ts';
+import { assertRunsHere, beginningOf } from '../scenarios/beginning.ts';
 import { runHeader } from '../scenarios/header.ts';
 import type { Engine } from '../scenarios/judge.ts';
 import { recordScenario } from '../scenarios/run-scenario.ts';
@@ -31,6 +31,7 @@ export async function playExercise(exercise: Exercise, part: Part, how: How): Pr
   const scenario = playOf(drawnFrom(exercise, how.seed), part.name, part.steps);
   const { protocol, options } = beginningOf(scenario);
   const { engine, seed, trace, signal } = how;
+  if (engine === 'process') assertRunsHere(scenario);
   const { nodes, profile } = scenario.cluster;
   const bug = scenario.bug === undefined ? {} : { bug: scenario.bug };
   const header = runHeader({ title: scenario.title, protocol, profile, options, nodes, seed, ...bug });
@@ -73,7 +74,7 @@ export async function reading<T>(file: string, work: (ask: AskTrace) => Promise<
     try {
       return await work((query, params) => reader.query(query, params));
     } finally {
-      reader.close();
+      await reader.close();
     }
   } finally {
     reaper.close();

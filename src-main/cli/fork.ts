@@ -35,6 +35,7 @@ import { interruptible } from './interruptible.ts';
 import { addOptionFlag, readOptionFlags } from './option-flag.ts';
 import { print, printJson, progress, UsageError, wholeNumber } from './output.ts';
 import { checkTraceFile, choosePlace, type RunPlace } from './run-place.ts';
+import { assertRunsHere } from '../scenarios/beginning.ts';
 
 interface ForkFlags {
   at: string;
@@ -134,7 +135,7 @@ async function momentOf(
   try {
     return { traceFile, info: await reader.query('info', {}), atNs };
   } finally {
-    reader.close();
+    await reader.close();
   }
 }
 
@@ -229,7 +230,9 @@ function actionsOf(file: string): Action[] {
 
 async function onProcesses(moment: Moment, asked: Asked): Promise<Report> {
   const { flags, forNs, seed, options, reaper } = asked;
-  const given = flags.scenario === undefined ? undefined : readScenario(flags.scenario);
+  const given =
+    flags.scenario === undefined ? undefined : { ...readScenario(flags.scenario), file: flags.scenario };
+  if (given !== undefined) assertRunsHere(given.scenario, given);
   let place: RunPlace | undefined;
   const prepared = await prepareFork(
     moment,

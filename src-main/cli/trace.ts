@@ -135,7 +135,7 @@ async function reading(
       // What the file cannot answer is the file's fault: it is damaged, or too large to be read through.
       throw new UsageError(reasonOf(error));
     } finally {
-      reader.close();
+      await reader.close();
     }
   } finally {
     reaper.close();

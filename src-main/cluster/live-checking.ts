@@ -20,6 +20,7 @@ export interface RunVerdict {
 }
 
 const RESTART_MS = 100;
+const EXIT_GRACE_MS = 5_000;
 const FAILURES_MAX = 5;
 /** One that was at work for this long did not fail because of how it was started. */
 const STEADY_MS = 10_000;
@@ -109,14 +110,19 @@ export class LiveChecking {
     await new Promise<void>((knows) => this.#waiting.push({ untilNs, knows }));
   }
 
-  /** Every source has ended, and the spools still stand. @returns undefined where no process could see it through */
-  finish(): Promise<RunVerdict | undefined> {
-    return new Promise((resolve) => {
+  /**
+   * Call this when every source has ended and the spools still exist. Resolves after the checker has exited, so the spools can be removed.
+   * @returns undefined if no checker process could finish
+   */
+  async finish(): Promise<RunVerdict | undefined> {
+    const verdict = await new Promise<RunVerdict | undefined>((resolve) => {
       this.#ended = resolve;
       this.#isEnding = true;
       if (this.#isOver) resolve(undefined);
       else this.#child?.send({ kind: 'finish' });
     });
+    await this.#child?.leave(EXIT_GRACE_MS);
+    return verdict;
   }
 
   /** Ends the process without a verdict. */

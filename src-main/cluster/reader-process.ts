@@ -133,7 +133,7 @@ export class ReaderProcess {
       reader.#watch?.end();
       return reader;
     } catch (error) {
-      reader.close();
+      await reader.close();
       throw error;
     }
   }
@@ -170,9 +170,11 @@ export class ReaderProcess {
     });
   }
 
-  close(): void {
+  /** Kills the process and resolves when it has exited. Until then, Windows refuses to move or delete the trace. */
+  async close(): Promise<void> {
     this.#watch?.end();
     this.#child.signal('SIGKILL');
+    await this.#child.exited;
   }
 
   #take(id: number): Waiting | undefined {

@@ -218,7 +218,8 @@ export class Run {
       if (verdict !== undefined && this.config.windows !== undefined)
         this.spool.record({ kind: 'verdict', keys: verdict.keys, rules: verdict.rules });
       const closed = (await this.recording?.close(reason)) ?? { events: 0, gaps: 0 };
-      // All that they held is in the trace.
+      // The trace now holds every event. Windows cannot remove a folder while a file in it is open.
+      this.spool.close();
       rmSync(path.join(this.config.folder, 'spool'), { recursive: true, force: true });
       return { ...closed, verdict };
     } finally {

@@ -45,9 +45,11 @@ export class Verification {
     });
   }
 
-  stop(): void {
+  /** Kills the processes and resolves when they have exited. */
+  async stop(): Promise<void> {
     this.#stopped = true;
     for (const part of this.#parts) part.stop();
+    await this.ended;
   }
 }
 

@@ -74,11 +74,11 @@ export class Exercises {
   }
 
   /** For whoever sits here next. */
-  beginAnew(): void {
+  async beginAnew(): Promise<void> {
     const runs = this.#results.student.attempts.map(({ runId }) => runId);
     if (runs.some((runId) => this.#runs.live.has(runId)))
       throw new Error('An exercise goes on. Stop it first.');
-    for (const runId of runs) this.#runs.saved.remove(runId);
+    for (const runId of runs) await this.#runs.saved.remove(runId);
     this.#runs.changed();
     this.#saved = undefined;
     this.#results.beginAnew();

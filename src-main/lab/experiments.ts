@@ -164,7 +164,7 @@ export class Experiments {
     this.#forgetSoon();
     clearTimeout(this.#idle);
     this.#reader?.signal('SIGKILL');
-    await this.stop();
+    await Promise.all([this.#reader?.exited, this.stop()]);
   }
 
   #openReader(): Child<FromExperimenter, ToExperimenter> {

@@ -161,8 +161,8 @@ class DesktopLab implements Lab {
     },
     handInResults: ({ name }) => this.#exercises.handIn(name),
     readResults: ({ file, text }) => ({ student: readResults(file, text) }),
-    nextGroup: () => {
-      this.#exercises.beginAnew();
+    nextGroup: async () => {
+      await this.#exercises.beginAnew();
       return this.#exercises.course;
     },
     startExercise: ({ name, shown = false, ...recording }) =>
@@ -200,17 +200,17 @@ class DesktopLab implements Lab {
       };
     },
     stopRun: async ({ runId }) => {
-      this.#checks.drop(runId);
+      await this.#checks.drop(runId);
       const isAttempt = this.#runs.live.get(runId)?.exercise !== undefined;
       const stopped = await this.#runs.live.stop(runId, 'stopped by the user');
       if (isAttempt) void this.#exercises.settle(runId);
       return stopped;
     },
     renameRun: ({ runId, title }) => this.#runs.rename(runId, title),
-    deleteRun: ({ runId }) => {
+    deleteRun: async ({ runId }) => {
       if (this.#runs.live.has(runId)) throw new Error('This run is live. Stop it first.');
-      this.#checks.drop(runId);
-      this.#runs.saved.remove(runId);
+      await this.#checks.drop(runId);
+      await this.#runs.saved.remove(runId);
       this.#runs.changed();
       return {};
     },
@@ -356,11 +356,10 @@ class DesktopLab implements Lab {
   }
 
   async close(): Promise<void> {
-    this.#checks.close();
-    await this.#experiments.close();
+    await Promise.all([this.#checks.close(), this.#experiments.close()]);
     await this.#runs.live.close();
     await this.#transfers.close();
-    this.#runs.saved.close();
+    await this.#runs.saved.close();
     this.#reaper.close();
   }
 }

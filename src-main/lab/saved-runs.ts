@@ -81,7 +81,10 @@ export class SavedRuns {
   async writableTrace(runId: RunId): Promise<string> {
     const file = this.fileOf(runId);
     this.#readers.forget(runId);
-    return this.#isForeign(runId) ? this.#foreign.writable(runId) : file;
+    if (!this.#isForeign(runId)) return file;
+    const writable = (): Promise<string> => this.#foreign.writable(runId);
+    // A hard link to the original is replaced by a copy.
+    return this.#foreign.isLinked(runId) ? this.#whileClosed(runId, writable) : writable();
   }
 
   /** For a process that reads its whole trace. Rejects when the run is not here or its trace cannot be opened. */
@@ -198,16 +201,16 @@ export class SavedRuns {
   }
 
   /** Moves a run to the trash; the original of a trace from elsewhere stays where it is. */
-  remove(runId: RunId): void {
-    this.#readers.forget(runId);
-    this.#verifications.drop(runId);
-    for (const folder of [this.folderOf(runId), path.dirname(this.#foreign.fileOf(runId))]) {
-      if (!existsSync(folder)) continue;
-      const trashed = path.join(this.#root.trash, runId);
-      rmSync(trashed, { recursive: true, force: true });
-      renameSync(folder, trashed);
-    }
-    this.#catalogue.drop(runId);
+  remove(runId: RunId): Promise<void> {
+    return this.#whileClosed(runId, () => {
+      for (const folder of [this.folderOf(runId), path.dirname(this.#foreign.fileOf(runId))]) {
+        if (!existsSync(folder)) continue;
+        const trashed = path.join(this.#root.trash, runId);
+        rmSync(trashed, { recursive: true, force: true });
+        renameSync(folder, trashed);
+      }
+      this.#catalogue.drop(runId);
+    });
   }
 
   /** Ends the run's reader: its file has changed, or nobody looks at it any more. What it was asked is still answered. */
@@ -215,9 +218,16 @@ export class SavedRuns {
     this.#readers.forget(runId);
   }
 
-  close(): void {
-    this.#verifications.close();
-    this.#readers.close();
+  async close(): Promise<void> {
+    await Promise.all([this.#verifications.close(), this.#readers.close()]);
+  }
+
+  /** Calls `work` after the run's reader and verification have exited. Windows cannot move or replace a trace that a process has open. */
+  #whileClosed<T>(runId: RunId, work: () => T | Promise<T>): Promise<T> {
+    return this.#readers.whileClosed(runId, async () => {
+      await this.#verifications.drop(runId);
+      return work();
+    });
   }
 
   /** A cut-off trace of ours first takes in what its spools still hold; one from elsewhere is verified meanwhile. */
@@ -264,19 +274,19 @@ export class SavedRuns {
       try {
         summary = summarize(await reader.query('info', {}));
       } finally {
-        reader.close();
+        await reader.close();
       }
       const { runId } = summary;
       // A copy of a run of ours: that one knows more.
       if (existsSync(traceFileOf(this.folderOf(runId)))) return await this.summary(runId);
-      this.#readers.forget(runId);
-      this.#verifications.drop(runId);
-      this.#readers.forgive(runId);
-      const settled = this.#foreign.settle(incoming, runId, this.#root.trash);
-      this.#catalogue.addElsewhere(runId, file, original);
-      if (summary.status !== 'recording') this.#catalogue.remember(summary, settled);
-      this.#verifications.want(runId, settled);
-      return this.#withWhatIsKnown(this.#catalogue.titled(summary));
+      return await this.#whileClosed(runId, () => {
+        this.#readers.forgive(runId);
+        const settled = this.#foreign.settle(incoming, runId, this.#root.trash);
+        this.#catalogue.addElsewhere(runId, file, original);
+        if (summary.status !== 'recording') this.#catalogue.remember(summary, settled);
+        this.#verifications.want(runId, settled);
+        return this.#withWhatIsKnown(this.#catalogue.titled(summary));
+      });
     } finally {
       this.#foreign.discard(incoming);
     }

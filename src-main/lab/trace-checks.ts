@@ -2,7 +2,7 @@
 import type { CheckSnapshot, RunId } from '../api/contract.ts';
 import { parseValue } from '../checks/histories/values.ts';
 import type { TraceCheck } from '../checks/model/verdict.ts';
-import { checkTraceFile } from '../cluster/checking.ts';
+import { checkTraceFile, type CheckingOptions } from '../cluster/checking.ts';
 import type { Reaper } from '../cluster/reaper.ts';
 import { fingerprint } from './catalogue.ts';
 
@@ -40,6 +40,8 @@ const KNOWN_MAX = 16;
 export class TraceChecks {
   readonly #reaper: Reaper;
   readonly #running = new Set<Checking>();
+  /** Checker processes that have not exited yet, including aborted ones. Each promise settles when its process exits. */
+  readonly #processes = new Map<Promise<TraceCheck>, RunId>();
   /** By the state of the file that was checked, the one looked at last at the end. */
   readonly #known = new Map<RunId, Known>();
 
@@ -63,15 +65,17 @@ export class TraceChecks {
     };
   }
 
-  /** The run's file is about to be closed, moved or removed. */
-  drop(runId: RunId): void {
+  /** Call this before the run's file is closed, moved or removed. Resolves when no checker has the file open. */
+  async drop(runId: RunId): Promise<void> {
     for (const checking of [...this.#running])
       if (checking.runId === runId) this.#fail(checking, 'The run ended while it was checked.');
     this.#known.delete(runId);
+    await Promise.allSettled([...this.#processes].flatMap(([exit, of]) => (of === runId ? [exit] : [])));
   }
 
-  close(): void {
-    for (const { runId } of [...this.#running]) this.drop(runId);
+  async close(): Promise<void> {
+    const runs = [...[...this.#running].map(({ runId }) => runId), ...this.#processes.values()];
+    await Promise.all(runs.map((runId) => this.drop(runId)));
   }
 
   #begin(runId: RunId, initial: string | undefined, find: () => Promise<Checkable>): Checking {
@@ -103,7 +107,7 @@ export class TraceChecks {
     const check =
       known?.print === print
         ? known.check
-        : await checkTraceFile(file, this.#reaper, {
+        : await this.#checkFile(runId, file, {
             foreign,
             bounded: true,
             asked: initial === undefined ? {} : { initial: parseValue(initial) },
@@ -114,6 +118,12 @@ export class TraceChecks {
           });
     this.#remember(runId, { print, check });
     return check;
+  }
+
+  #checkFile(runId: RunId, file: string, options: CheckingOptions): Promise<TraceCheck> {
+    const check = checkTraceFile(file, this.#reaper, options);
+    this.#processes.set(check, runId);
+    return check.finally(() => this.#processes.delete(check));
   }
 
   #tell(checking: Checking, snapshot: CheckSnapshot): void {

@@ -9,7 +9,12 @@ const READERS_MAX = 4;
 export type Opening = 'fold' | 'as it is';
 
 interface OpenReader {
+  readonly runId: RunId;
   reader: Promise<ReaderProcess>;
+  /** The reader has opened the trace. */
+  ready: boolean;
+  /** Resolved when the process has exited, or could not be started. */
+  readonly exit: PromiseWithResolvers<undefined>;
   idle: NodeJS.Timeout | undefined;
   /** Questions under way. */
   asked: number;
@@ -23,6 +28,10 @@ export class TraceReaders {
   readonly #open: (runId: RunId, file: string, how: Opening) => Promise<ReaderProcess>;
   /** The one asked longest ago first: it makes room for others. */
   readonly #readers = new Map<RunId, OpenReader>();
+  /** Every reader whose process has not exited yet, including forgotten ones. */
+  readonly #alive = new Set<OpenReader>();
+  /** Runs whose file is being moved or replaced. New queries wait for the promise, which never rejects. */
+  readonly #locks = new Map<RunId, Promise<unknown>>();
   /** How often a reader of the run had to be ended. */
   readonly #excesses = new Map<RunId, number>();
 
@@ -38,6 +47,7 @@ export class TraceReaders {
     how: Opening,
     question: (reader: ReaderProcess) => Promise<T>,
   ): Promise<T> {
+    while (this.#locks.has(runId)) await this.#locks.get(runId);
     const open = this.#openFor(runId, file, how);
     open.asked++;
     try {
@@ -80,11 +90,26 @@ export class TraceReaders {
     if (open.asked === 0) end(open);
   }
 
-  close(): void {
-    for (const [runId, open] of [...this.#readers]) {
+  /** Calls `work` while no reader has the run's file open. Queries in flight are answered first, and new ones wait until `work` is done. */
+  async whileClosed<T>(runId: RunId, work: () => Promise<T>): Promise<T> {
+    while (this.#locks.has(runId)) await this.#locks.get(runId);
+    const lock = Promise.withResolvers<undefined>();
+    this.#locks.set(runId, lock.promise);
+    try {
       this.forget(runId);
-      end(open);
+      await exitOf([...this.#alive].filter((open) => open.runId === runId));
+      return await work();
+    } finally {
+      this.#locks.delete(runId);
+      lock.resolve(undefined);
     }
+  }
+
+  /** Ends every reader and waits for its exit. It does not wait for a reader that is still opening its trace, which can take minutes. */
+  async close(): Promise<void> {
+    for (const runId of [...this.#readers.keys()]) this.forget(runId);
+    for (const open of this.#alive) end(open);
+    await exitOf([...this.#alive].filter(({ ready }) => ready));
   }
 
   #openFor(runId: RunId, file: string, how: Opening): OpenReader {
@@ -93,16 +118,24 @@ export class TraceReaders {
     else {
       this.#makeRoom();
       open = {
+        runId,
         reader: this.#open(runId, file, how),
+        ready: false,
+        exit: Promise.withResolvers(),
         idle: undefined,
         asked: 0,
         forgotten: false,
         exceeded: false,
       };
       const opened = open;
-      opened.reader.catch(() => {
-        if (this.#readers.get(runId) === opened) this.forget(runId);
-      });
+      this.#alive.add(opened);
+      void opened.exit.promise.then(() => this.#alive.delete(opened));
+      opened.reader.then(
+        () => (opened.ready = true),
+        () => {
+          if (this.#readers.get(runId) === opened) this.forget(runId);
+        },
+      );
     }
     this.#readers.set(runId, open);
     clearTimeout(open.idle);
@@ -117,9 +150,15 @@ export class TraceReaders {
   }
 }
 
-function end({ reader }: OpenReader): void {
-  reader.then(
-    (opened) => opened.close(),
-    () => undefined,
-  );
+function end({ reader, exit }: OpenReader): void {
+  void reader
+    .then(
+      (opened) => opened.close(),
+      () => undefined,
+    )
+    .then(() => exit.resolve(undefined));
+}
+
+async function exitOf(readers: readonly OpenReader[]): Promise<void> {
+  await Promise.all(readers.map(({ exit }) => exit.promise));
 }

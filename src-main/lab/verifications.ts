@@ -44,17 +44,17 @@ export class Verifications {
     }, BEGIN_MS);
   }
 
-  /** The file is another one now, or goes. */
-  drop(runId: RunId): void {
+  /** Cancels the run's verification. Resolves when its processes have exited, so the file can be moved or replaced. */
+  async drop(runId: RunId): Promise<void> {
     const at = this.#waiting.findIndex((wanted) => wanted.runId === runId);
     if (at >= 0) this.#waiting.splice(at, 1);
-    if (this.#current?.runId === runId) this.#current.verification.stop();
+    if (this.#current?.runId === runId) await this.#current.verification.stop();
   }
 
-  close(): void {
+  async close(): Promise<void> {
     clearTimeout(this.#begin);
     this.#waiting.length = 0;
-    this.#current?.verification.stop();
+    await this.#current?.verification.stop();
   }
 
   #next(): void {

@@ -144,7 +144,7 @@ export async function judgeScenario(
       };
       return result(judged, info, totals, verdict, outcome);
     } finally {
-      reader.close();
+      await reader.close();
     }
   } finally {
     reaper.close();

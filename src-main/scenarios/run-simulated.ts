@@ -46,8 +46,7 @@ export async function recordSimulated(run: SimulatedRun): Promise<SimulatedTrace
     const { nodes, seed } = run.header;
     const protocol = protocolIdOf(run.header.protocol);
     const staged = new StagedRun({ ...run, nodes, seed, protocol }, (event) => spools.take(event));
-    const { scenario, performed, reason } = await staged.perform();
-    spools.close();
+    const { scenario, performed, reason } = await staged.perform().finally(() => spools.close());
     const { traceFile } = run;
     const recording = TraceRecording.make(traceFile, spoolFolder, run.header);
     await recording.close('complete', reason);

@@ -15,7 +15,7 @@ export async function reading<T>(file: string, ask: (reader: ReaderProcess) => P
   try {
     return await ask(reader);
   } finally {
-    reader.close();
+    await reader.close();
   }
 }
 

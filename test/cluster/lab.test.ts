@@ -4,22 +4,26 @@ import path from 'node:path';
 import Database from 'better-sqlite3';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createLab, type Lab } from '../../src-main/lab/lab.ts';
+import { watchOpenFiles } from '../open-files.ts';
 import { startCluster } from './a-cluster.ts';
 
 let home: string;
 let lab: Lab;
+let stopWatching: () => string[];
 const told: string[] = [];
 
 beforeEach(() => {
   home = mkdtempSync(path.join(tmpdir(), 'quorum-lab-test-'));
   process.env['QUORUM_LAB_HOME'] = home;
   told.length = 0;
+  stopWatching = watchOpenFiles(home);
   lab = createLab({ kind: 'browser', log: (_level, text) => told.push(text) });
 });
 afterEach(async () => {
   await lab.close();
   delete process.env['QUORUM_LAB_HOME'];
   rmSync(home, { recursive: true, force: true });
+  expect(stopWatching(), 'files that were moved or deleted while open').toEqual([]);
 });
 
 function isAlive(pid: number): boolean {

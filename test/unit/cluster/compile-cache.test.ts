@@ -21,6 +21,6 @@ it('A reader keeps what it has compiled, though it is killed and never exits', a
   await writeSimulatedTrace(plainSchedule({ untilMs: 100 }), trace, sampleHeader());
   const reader = await ReaderProcess.open(trace, reaper);
   const kept = readdirSync(folder, { recursive: true });
-  reader.close();
+  await reader.close();
   expect(kept.length).toBeGreaterThan(20);
 });

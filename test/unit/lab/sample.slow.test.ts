@@ -20,8 +20,8 @@ beforeEach(() => {
   reaper = new Reaper();
   saved = new SavedRuns(ownDataRoot(folder), reaper);
 });
-afterEach(() => {
-  saved.close();
+afterEach(async () => {
+  await saved.close();
   reaper.close();
   rmSync(folder, { recursive: true, force: true });
 });
@@ -55,7 +55,7 @@ it('However often it is opened there is one, with what was noted in it; once del
   expect(await titles(runId)).toContain('mine');
   expect(await saved.list(new Set())).toHaveLength(1);
 
-  saved.remove(runId);
+  await saved.remove(runId);
   expect(await saved.list(new Set())).toEqual([]);
   expect(await sample.open()).toBe(runId);
   expect(await titles(runId)).toEqual(captions);

@@ -1,5 +1,14 @@
-/** Traces from elsewhere that an earlier version recorded. */
-import { copyFileSync, linkSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
+/** External traces: how they are migrated, replaced and deleted. */
+import {
+  copyFileSync,
+  linkSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
@@ -10,6 +19,7 @@ import { SavedRuns } from '../../../src-main/lab/saved-runs.ts';
 import { isOfEarlierVersion } from '../../../src-main/trace/reader/refusal.ts';
 import { SCHEMA_VERSION } from '../../../src-main/trace/schema.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
+import { watchOpenFiles } from '../../open-files.ts';
 import { ownDataRoot } from './own-data-root.ts';
 
 const EARLIER = path.resolve(import.meta.dirname, '../../golden/traces/v1.qlab');
@@ -18,16 +28,19 @@ let folder: string;
 let root: DataRoot;
 let reaper: Reaper;
 let saved: SavedRuns;
+let stopWatching: () => string[];
 beforeEach(() => {
   folder = mkdtempSync(path.join(tmpdir(), 'saved-runs-'));
+  stopWatching = watchOpenFiles(folder);
   root = ownDataRoot(folder);
   reaper = new Reaper();
   saved = new SavedRuns(root, reaper);
 });
-afterEach(() => {
-  saved.close();
+afterEach(async () => {
+  await saved.close();
   reaper.close();
   rmSync(folder, { recursive: true, force: true });
+  expect(stopWatching(), 'files that were moved or deleted while open').toEqual([]);
 });
 
 function runIn(file: string): string {
@@ -54,4 +67,17 @@ it('A trace of an earlier version that is one file with its original is brought 
   expect(isOfEarlierVersion(own)).toBe(false);
   expect(statSync(own).nlink).toBe(1);
   expect(readFileSync(original).equals(readFileSync(EARLIER))).toBe(true);
+}, 60_000);
+
+it('a trace is replaced and deleted only after its reader has exited', async () => {
+  const [first, second] = [path.join(folder, 'first.qlab'), path.join(folder, 'second.qlab')];
+  for (const file of [first, second]) copyFileSync(EARLIER, file);
+  const { runId } = await saved.openFile(first);
+  await saved.query(runId, 'info', {});
+  await saved.openFile(second);
+  const inFlight = saved.query(runId, 'info', {});
+  await saved.remove(runId);
+  expect((await inFlight).runId).toBe(runId);
+  expect(saved.has(runId)).toBe(false);
+  expect(readdirSync(root.trash)).toEqual([runId]);
 }, 60_000);

@@ -26,9 +26,9 @@ beforeEach(() => {
   reaper = new Reaper();
   runs = new Runs(ownDataRoot(folder), reaper, { failed: () => undefined, obstacle: () => undefined });
 });
-afterEach(() => {
+afterEach(async () => {
   vi.useRealTimers();
-  runs.saved.close();
+  await runs.saved.close();
   reaper.close();
   rmSync(folder, { recursive: true, force: true });
 });

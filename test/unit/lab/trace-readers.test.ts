@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import type { ReaderProcess } from '../../../src-main/cluster/reader-process.ts';
 import { TraceReaders } from '../../../src-main/lab/trace-readers.ts';
@@ -40,5 +41,25 @@ it('count a reader that had to be ended once, however many waited for its answer
   }
   readers.forgive('a');
   expect(readers.excessesOf('a')).toBe(0);
-  readers.close();
+  await readers.close();
+});
+
+it('hold back new queries while a file is moved, and move it only after a forgotten reader has exited', async () => {
+  const order: string[] = [];
+  const exit = Promise.withResolvers<undefined>();
+  const readers = new TraceReaders(() => {
+    order.push('opened');
+    const close = (): Promise<unknown> => exit.promise.then(() => order.push('exited'));
+    return Promise.resolve({ running: true, close } as unknown as ReaderProcess);
+  });
+  const ask = (): Promise<void> => readers.ask('a', 'a.qlab', 'as it is', () => Promise.resolve());
+  await ask();
+  readers.forget('a');
+  const moved = readers.whileClosed('a', () => Promise.resolve(order.push('moved')));
+  const asked = ask();
+  await setImmediate();
+  exit.resolve(undefined);
+  await Promise.all([moved, asked]);
+  expect(order).toEqual(['opened', 'exited', 'moved', 'opened']);
+  await readers.close();
 });
