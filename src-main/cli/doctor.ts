@@ -11,6 +11,7 @@ import { pageFolder } from '../lab/page.ts';
 import { openDatabase } from '../trace/sqlite.ts';
 import { electronOfCheckout } from './doctor-in-checkout.ts';
 import { print, printJson } from './output.ts';
+import { pauseObstacle } from '../runtime/platform.ts';
 
 export interface Ailment {
   /** needed: without it no cluster runs; optional: without it something is absent or slower. */
@@ -174,11 +175,12 @@ async function ports(): Promise<Ailment> {
 }
 
 function pause(): Ailment {
+  const obstacle = pauseObstacle();
   return {
     weight: 'optional',
     what: 'Pausing nodes',
-    ok: process.platform !== 'win32',
-    found: process.platform === 'win32' ? 'Windows has no SIGSTOP' : 'SIGSTOP and SIGCONT',
+    ok: obstacle === undefined,
+    found: obstacle ?? 'SIGSTOP and SIGCONT',
   };
 }
 

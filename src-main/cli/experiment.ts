@@ -7,6 +7,7 @@ import { whereItRuns } from '../scenarios/header.ts';
 import { ENGINES } from '../scenarios/judge.ts';
 import { TIMEOUT_MS, TRIALS_MAX, type TimeoutRange } from '../experiments/model/results.ts';
 import {
+  assertTrialsRunHere,
   flawOfTrials,
   parseExperiment,
   readExperiment,
@@ -73,6 +74,7 @@ async function experiment(name: string, flags: ExperimentFlags): Promise<number>
   if (isName && name === 'claims') return experimentClaims(flags);
   const { file, ...read } = readFrom(name, isName, flags.timeouts);
   const asked = withFlags(read.experiment, flags);
+  assertTrialsRunHere(asked);
   const [reference = 0] = pointsWith(asked, '--against', flags.against).chosen;
   const threads = wholeNumber('--workers', flags.workers ?? String(availableParallelism()), 1, 256);
   const title = path.basename(file, '.yaml');

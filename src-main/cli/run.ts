@@ -4,7 +4,7 @@ import { PROTOCOLS } from '../consensus/protocols.ts';
 import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
 import { WINDOWS_KEPT } from '../cluster/windows-kept.ts';
-import { beginningOf, leftOutWords } from '../scenarios/beginning.ts';
+import { assertRunsHere, beginningOf, leftOutWords } from '../scenarios/beginning.ts';
 import { looksAtTimes } from '../scenarios/expectations.ts';
 import { drawSeed, runHeader } from '../scenarios/header.ts';
 import { DURATION_MS_MAX, parseDuration } from '../scenarios/duration.ts';
@@ -113,6 +113,7 @@ async function run(name: string, flags: RunFlags): Promise<number> {
     throw new UsageError(
       `"${scenario.title}" runs on ${scenario.engines.join(' and ')} only: it does what the ${engine} engine cannot. Leave --engine ${engine} away.`,
     );
+  if (engine === 'process') assertRunsHere(scenario, { file: name, text });
   if (engine === 'simulation' && bug !== undefined && !BUGS.some((known) => known === bug))
     throw new UsageError(`The bug ${bug} needs real disks. Leave --engine ${engine} away.`);
   if (flags.keep === 'windows' && scenario.expect.some(looksAtTimes))

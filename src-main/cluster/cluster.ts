@@ -17,6 +17,7 @@ import { Refused } from './refused.ts';
 import type { RunningCluster } from './running-cluster.ts';
 import { Run, type ClusterEnd, type ClusterEvents } from './run.ts';
 import { Turnover } from './turnover.ts';
+import { pauseObstacle } from '../runtime/platform.ts';
 
 export { NODES_MAX, NODES_MIN, type ClusterConfig } from './cluster-config.ts';
 export { Refused } from './refused.ts';
@@ -229,10 +230,9 @@ export class Cluster implements RunningCluster {
     this.#demandRunning();
     const node = this.node(id);
     if (node.alive && !node.ready) throw new Refused(`${id} is still starting; copy its disk once it is up.`);
-    if (node.alive && process.platform === 'win32')
-      throw new Refused(
-        `Windows has no SIGSTOP, so the disk of a node that runs cannot be copied: stop ${id} first.`,
-      );
+    const obstacle = node.alive ? pauseObstacle() : undefined;
+    if (obstacle !== undefined)
+      throw new Refused(`${obstacle}, so the disk of a node that runs cannot be copied: stop ${id} first.`);
     await node.copyDisk(cause);
   }
 

@@ -3,6 +3,7 @@ import { randomInt } from 'node:crypto';
 import { nothingToRot, putBack, rot, wipe } from '../node/disk/disk-damage.ts';
 import { losePower } from '../node/disk/platter.ts';
 import { randomStream } from '../node/random.ts';
+import { pauseObstacle } from '../runtime/platform.ts';
 import type { EventId } from '../trace/model/events.ts';
 import type { Fault, FaultOf, NodeFault } from '../trace/model/faults/fault.ts';
 import { refusalOf } from '../trace/model/faults/refusals.ts';
@@ -14,8 +15,8 @@ const KEPT_STEPS = 2 ** 32;
 /** Throws {@link Refused} where the node, its disk or this system does not let the fault act. */
 export function demandPossible(fault: NodeFault, node: Member): void {
   const { type } = fault;
-  if (type === 'pause' && process.platform === 'win32')
-    throw new Refused('Windows has no SIGSTOP, so a node cannot be paused here.');
+  const obstacle = type === 'pause' ? pauseObstacle() : undefined;
+  if (obstacle !== undefined) throw new Refused(`${obstacle}, so a node cannot be paused here.`);
   const refusal = refusalOf(fault, node);
   if (refusal !== undefined) throw new Refused(refusal);
   if (type === 'bit-rot') {

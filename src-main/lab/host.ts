@@ -1,4 +1,5 @@
 /** What the lab runs under, a desktop or a browser's server, and what can be done there. */
+import { pauseObstacle } from '../runtime/platform.ts';
 import { labVersion } from '../runtime/version.ts';
 import type { Capabilities } from '../api/contract.ts';
 import { NODES_MAX, NODES_MIN } from '../cluster/cluster.ts';
@@ -19,12 +20,12 @@ export interface LabHost {
 }
 
 export function capabilitiesOf(host: LabHost, dataFolder: string): Capabilities {
-  const windows = process.platform === 'win32';
+  const noPause = pauseObstacle();
   return {
     host: host.kind,
     platform: process.platform,
     version: labVersion(),
-    pause: windows ? { available: false, reason: 'Windows has no SIGSTOP.' } : { available: true },
+    pause: noPause === undefined ? { available: true } : { available: false, reason: `${noPause}.` },
     openDialog:
       host.openDialog !== undefined
         ? { available: true }

@@ -2,7 +2,7 @@
 import type { AgainPlan, AgainAsked } from '../api/contract.ts';
 import { isProtocol, protocolNamed, type ProtocolId, type ProtocolOptions } from '../consensus/protocols.ts';
 import { plantedBugsOf } from '../node/planted-bugs.ts';
-import { beginningOf, leftOutWords } from '../scenarios/beginning.ts';
+import { assertRunsHere, beginningOf, leftOutWords } from '../scenarios/beginning.ts';
 import { replayOf, type Replay } from '../scenarios/fork.ts';
 import { runHeader } from '../scenarios/header.ts';
 import { flawOfProtocol } from '../scenarios/language/protocol-flaws.ts';
@@ -97,6 +97,7 @@ async function ofScenario(
       run: { kind: 'simulation', header, ...(forMs === undefined ? {} : { forMs }) },
     };
   }
+  assertRunsHere(scenario);
   const run: RunPlan = { header, options, scenario, ...(planted === undefined ? {} : { bug: planted }) };
   return { ...plan, simulated: false, run: { kind: 'processes', plan: run } };
 }

@@ -4,7 +4,7 @@ import type { NewRun, RecordingAsked } from '../api/contract.ts';
 import type { Exercise } from '../exercises/exercise.ts';
 import { playOf, preparationOf } from '../exercises/exercise-scenario.ts';
 import { SOLUTION } from '../exercises/play.ts';
-import { beginningOf, leftOutWords, type Beginning } from '../scenarios/beginning.ts';
+import { assertRunsHere, beginningOf, leftOutWords, type Beginning } from '../scenarios/beginning.ts';
 import { drawSeed, runHeader } from '../scenarios/header.ts';
 import { readProfile, resolveOptions } from '../scenarios/profile.ts';
 import { readScenarioText, shippedScenario, type Scenario } from '../scenarios/scenario.ts';
@@ -48,6 +48,7 @@ export function planRun(wanted: NewRun): RunPlan {
 /** Plans a scenario that comes with the lab. Throws a sentence where there is none of this name. */
 export function planScenario(name: string): RunPlan {
   const { scenario, text } = shippedScenario(name);
+  assertRunsHere(scenario);
   return planOf(scenario, text);
 }
 
@@ -58,13 +59,17 @@ export function planOwnScenario(file: string, given: string): RunPlan {
     throw new Error(
       `${file}: "${scenario.title}" runs in the simulation only: ${commandText(`run ${file} --engine simulation`)}.`,
     );
+  assertRunsHere(scenario, { file, text });
   return planOf(scenario, text);
 }
 
 /** Plans an exercise; `shown`: the lab does it, too. */
 export function planExercise(exercise: Exercise, shown: boolean): RunPlan {
+  // The solution includes the setup. An exercise whose solution cannot run here cannot be solved by hand either.
+  const solved = playOf(exercise, SOLUTION, exercise.solution);
+  assertRunsHere(solved);
   if (!shown) return { ...planOf(preparationOf(exercise)), exercise };
-  const { header, ...plan } = planOf(playOf(exercise, SOLUTION, exercise.solution));
+  const { header, ...plan } = planOf(solved);
   return { ...plan, header: { ...header, title: `${exercise.title}, shown` }, exercise };
 }
 

@@ -2,12 +2,13 @@
 import { PROTOCOLS, type ProtocolId, type ProtocolOptions } from '../consensus/protocols.ts';
 import { plantedBugsOf } from '../node/planted-bugs.ts';
 import { nobodyLeads, protocolName } from '../trace/model/protocols.ts';
-import { flawOfProtocol } from './language/protocol-flaws.ts';
+import { flawOfPlatform, flawOfProtocol } from './language/protocol-flaws.ts';
 import { everyStep } from './language/step.ts';
 import { sortedOut } from './options.ts';
 import { readProfile, resolveOptions } from './profile.ts';
 import { noSuchBug, type Scenario } from './scenario.ts';
 import { FileError } from './text-file.ts';
+import { placeOfField } from './yaml-file.ts';
 
 export interface Beginning {
   readonly protocol: ProtocolId;
@@ -42,6 +43,24 @@ export function beginningOf(scenario: Scenario, instead: Instead = {}): Beginnin
   const { known, foreign } = sortedOut(cluster.options, protocol);
   const leftOut = new Set([...profile.leftOut, ...Object.keys(foreign)]);
   return { protocol, options: resolveOptions(profile, known), leftOut: [...leftOut] };
+}
+
+/**
+ * Call this before a scenario starts on real processes.
+ * @param source the scenario's file and text, so that the error can name the line
+ * @throws FileError if a step needs something that this operating system lacks
+ */
+export function assertRunsHere(
+  { title, steps, engines }: Scenario,
+  source?: { readonly file: string; readonly text: string },
+): void {
+  const flaw = flawOfPlatform(steps, process.platform);
+  if (flaw === undefined) return;
+  const place = source === undefined ? '' : `${placeOfField(source.file, source.text, flaw.path)}: `;
+  const simulate = engines.includes('simulation') ? 'in the simulation (--engine simulation), or ' : '';
+  throw new FileError(
+    `${place}"${title}" cannot run on real processes on this system: ${flaw.message}. Run it ${simulate}on Linux or macOS.`,
+  );
 }
 
 /**

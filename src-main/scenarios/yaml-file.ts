@@ -29,6 +29,26 @@ export function readKeptYaml<T>(file: string, text: string, schema: z.ZodType<T>
   return check(file, text, schema, () => undefined);
 }
 
+/** Returns `file:line:column` of the field at `path` in valid YAML text. */
+export function placeOfField(file: string, text: string, path: readonly PropertyKey[]): string {
+  const lines = new LineCounter();
+  const document = parseDocument(text, { lineCounter: lines });
+  return placeAt(
+    file,
+    lines,
+    offsetOf(
+      document,
+      path.filter((part) => typeof part !== 'symbol'),
+      true,
+    ),
+  );
+}
+
+function placeAt(file: string, lines: LineCounter, offset: number): string {
+  const { line, col } = lines.linePos(offset);
+  return `${file}:${line}:${col}`;
+}
+
 function check<T>(
   file: string,
   text: string,
@@ -39,10 +59,7 @@ function check<T>(
     throw new FileError(`${file}: larger than ${BYTES_MAX} bytes, so not a file of ours.`);
   const lines = new LineCounter();
   const document = parseDocument(text, { lineCounter: lines, prettyErrors: false });
-  const place = (offset: number) => {
-    const { line, col } = lines.linePos(offset);
-    return `${file}:${line}:${col}`;
-  };
+  const place = (offset: number): string => placeAt(file, lines, offset);
   const broken = document.errors[0];
   if (broken) {
     const space = text.search(/[\u00a0\u2007\u202f\u3000]/);

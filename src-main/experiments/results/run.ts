@@ -7,7 +7,7 @@ import { claimsBy, folderForClaims, runClaims } from '../claims/run-claims.ts';
 import { whereItRuns } from '../../scenarios/header.ts';
 import type { ResultsId, TrialEngine } from '../model/results.ts';
 import { valuesNeeded } from '../statistics/quantiles.ts';
-import { flawOfTrials, withEngine, type Experiment } from '../trials/experiment.ts';
+import { assertTrialsRunHere, flawOfTrials, withEngine, type Experiment } from '../trials/experiment.ts';
 import { placeFor, resultsFileIn } from '../trials/place.ts';
 import { ResultsFile } from '../trials/results-file.ts';
 import { runExperiment, type ExperimentProgress } from '../trials/run-experiment.ts';
@@ -37,6 +37,7 @@ export async function runOrder(run: OrderedRun): Promise<void> {
   const { root, order, signal, begun, progress } = run;
   if ('claims' in order) return measureClaims(run, order.claims);
   const { experiment, text, folder } = 'id' in order ? goingOn(root, order.id) : fresh(root, order);
+  assertTrialsRunHere(experiment);
   const results = ResultsFile.open(resultsFileIn(folder), experiment, { text, ...whereItRuns() });
   try {
     begun(idOfFolder(root, folder), experiment.engine);

@@ -2,6 +2,7 @@
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import type { z } from 'zod';
+import { assertRunsHere } from '../../scenarios/beginning.ts';
 import type { Engine } from '../../scenarios/judge.ts';
 import { resourceFolder } from '../../runtime/resources.ts';
 import { valuesNeeded } from '../statistics/quantiles.ts';
@@ -102,6 +103,13 @@ export function withEngine(experiment: Experiment, engine: Engine): Experiment {
       `"${experiment.title}" runs on ${refusing.scenario.engines.join(' and ')} only: its scenario does what the ${engine} engine cannot.`,
     );
   return chooseFor(engine, { ...experiment, engine, chosen: [...experiment.points.keys()] });
+}
+
+/** @throws FileError if a chosen point would run on real processes and needs something that this operating system lacks */
+export function assertTrialsRunHere(experiment: Experiment): void {
+  if (experiment.engine !== 'process') return;
+  for (const at of experiment.chosen)
+    assertRunsHere({ ...pointAt(experiment, at).scenario, title: experiment.title });
 }
 
 function chooseFor(engine: Engine, experiment: Experiment): Experiment {

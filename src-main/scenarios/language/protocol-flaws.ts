@@ -1,11 +1,13 @@
-/** What steps ask for that the protocol of their scenario does not have: said before anything runs. */
+/** Finds steps that need something the scenario's protocol, or the operating system, does not have. These checks run before a cluster starts. */
 import { protocolNamed, type ProtocolId } from '../../consensus/protocols.ts';
 import type { OperatorInput } from '../../consensus/replica.ts';
 import { missesPoint } from '../../node/faults/missed-points.ts';
+import { pauseObstacle } from '../../runtime/platform.ts';
 import { nobodyLeads, protocolName, READ_PROTOCOLS } from '../../trace/model/protocols.ts';
 import type { Awaited, Condition } from './condition.ts';
 import { nodesNamedIn } from './course.ts';
 import { isExpectedUnder, type Expectation } from './expectation.ts';
+import { targetsIn } from './faults.ts';
 import type { NemesisKind } from './nemesis.ts';
 import { faultIn, type ScenarioStep } from './step.ts';
 
@@ -45,22 +47,55 @@ export function flawOfProtocol(
   protocol: ProtocolId,
   { steps, expect }: { readonly steps: readonly ScenarioStep[]; readonly expect: readonly Expectation[] },
 ): ProtocolFlaw | undefined {
-  const flaw = flawOfSteps(protocol, steps);
-  if (flaw !== undefined) return { ...flaw, path: ['steps', ...flaw.path] };
-  return flawOfExpectations(protocol, expect);
+  return flawOfSteps(steps, (step) => flawOfStep(protocol, step)) ?? flawOfExpectations(protocol, expect);
 }
 
-function flawOfSteps(protocol: ProtocolId, steps: readonly ScenarioStep[]): ProtocolFlaw | undefined {
+/**
+ * Returns the first step that real processes cannot perform on this operating system. The simulation has no such limits.
+ * A nemesis with default weights passes: when it draws a pause, the refusal is recorded and it draws again.
+ */
+export function flawOfPlatform(
+  steps: readonly ScenarioStep[],
+  platform: NodeJS.Platform,
+): ProtocolFlaw | undefined {
+  const obstacle = pauseObstacle(platform);
+  if (obstacle === undefined) return undefined;
+  const noPause = `${obstacle}, so a node cannot be paused`;
+  const takenDown = new Set<string>();
+  return flawOfSteps(steps, (step) => {
+    const found = faultIn(step);
+    if (found !== undefined && 'fault' in found.draft) {
+      const { type } = found.draft.fault;
+      if (type === 'pause') return { path: [found.field], message: noPause };
+      if (type === 'stop' || type === 'kill') for (const node of targetsIn(found.draft)) takenDown.add(node);
+    }
+    if ((step.nemesis?.weights?.pause ?? 0) > 0)
+      return { path: ['nemesis', 'weights', 'pause'], message: noPause };
+    // A running node is paused while its disk is copied.
+    if (step.copyDisk === undefined || takenDown.has(step.copyDisk)) return undefined;
+    return {
+      path: ['copyDisk'],
+      message: `${obstacle}, so ${step.copyDisk} must be stopped before its disk is copied`,
+    };
+  });
+}
+
+/** Applies `check` to every step in order, including those in blocks, and returns the first flaw. */
+function flawOfSteps(
+  steps: readonly ScenarioStep[],
+  check: (step: ScenarioStep) => ProtocolFlaw | undefined,
+  within: readonly PropertyKey[] = ['steps'],
+): ProtocolFlaw | undefined {
   for (const [at, step] of steps.entries()) {
-    const flaw = step.refused === undefined ? flawOfStep(protocol, step) : undefined;
-    if (flaw !== undefined) return { ...flaw, path: [at, ...flaw.path] };
+    const flaw = step.refused === undefined ? check(step) : undefined;
+    if (flaw !== undefined) return { ...flaw, path: [...within, at, ...flaw.path] };
     const blocks: readonly (readonly [readonly PropertyKey[], readonly ScenarioStep[]])[] = [
       [['repeat', 'steps'], step.repeat?.steps ?? []],
       ...(step.parallel ?? []).map((block, number) => [['parallel', number], block] as const),
     ];
     for (const [path, block] of blocks) {
-      const within = flawOfSteps(protocol, block);
-      if (within !== undefined) return { ...within, path: [at, ...path, ...within.path] };
+      const inBlock = flawOfSteps(block, check, [...within, at, ...path]);
+      if (inBlock !== undefined) return inBlock;
     }
   }
   return undefined;
