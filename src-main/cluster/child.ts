@@ -11,6 +11,17 @@ export interface ChildExit {
   lastWords: string | undefined;
 }
 
+/**
+ * Whether the process was killed without warning, by itself or by another process. Windows has no signals: a killed process exits with code 1.
+ * A process that fails also exits with 1, but it first writes to standard error or sends the lab an error, which the caller must check.
+ */
+export function wasKilled(
+  { code, signal, lastWords }: ChildExit,
+  platform: NodeJS.Platform = process.platform,
+): boolean {
+  return signal === 'SIGKILL' || (platform === 'win32' && code === 1 && lastWords === undefined);
+}
+
 export interface ChildLimits {
   /** It ends itself when what it keeps in V8's heap needs more. */
   heapMibMax?: number;

@@ -10,7 +10,7 @@ import type {
   ToLoad,
 } from '../node/node-messages.ts';
 import type { EventId, EventPayload } from '../trace/model/events.ts';
-import { Child } from './child.ts';
+import { Child, wasKilled } from './child.ts';
 import type { Reaper } from './reaper.ts';
 import { streamSeed } from '../node/stream-seed.ts';
 
@@ -108,7 +108,12 @@ export class Load {
         kind: 'process-exited',
         node: 'load',
         of,
-        reason: exit.code === 0 ? 'stopped' : exit.signal ? 'killed' : 'crashed',
+        reason:
+          exit.code === 0
+            ? 'stopped'
+            : exit.signal || (error === undefined && wasKilled(exit))
+              ? 'killed'
+              : 'crashed',
         code: exit.code,
         signal: exit.signal,
         ...(error === undefined ? {} : { error }),

@@ -16,7 +16,7 @@ import type { EventId, EventPayload } from '../trace/model/events.ts';
 import type { ActingFault } from '../trace/model/faults/fault.ts';
 import { copyDisk } from '../node/disk/disk-damage.ts';
 import { Answers } from './answers.ts';
-import { Child } from './child.ts';
+import { Child, wasKilled } from './child.ts';
 import { HEARD_MS_MAX } from './hearing.ts';
 import type { Member } from './member.ts';
 import type { Reaper } from './reaper.ts';
@@ -168,7 +168,7 @@ export class NodeChild implements Member {
       const reason =
         this.#error !== undefined && exit.code !== 0 && exit.signal === null
           ? 'failed'
-          : (ending?.how ?? (exit.signal === 'SIGKILL' ? 'killed' : exit.code === 0 ? 'stopped' : 'crashed'));
+          : (ending?.how ?? (wasKilled(exit) ? 'killed' : exit.code === 0 ? 'stopped' : 'crashed'));
       this.#events.record(
         {
           kind: 'process-exited',

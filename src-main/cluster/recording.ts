@@ -13,7 +13,7 @@ import type {
 import type { EventPayload, Nanoseconds } from '../trace/model/events.ts';
 import type { RecordedSnapshot } from '../trace/model/live-snapshot.ts';
 import type { BookmarkChange, NewFinding } from '../trace/model/rows.ts';
-import { Child, type ChildExit } from './child.ts';
+import { Child, wasKilled, type ChildExit } from './child.ts';
 import { giveWay } from './priority.ts';
 import type { Reaper } from './reaper.ts';
 
@@ -119,7 +119,12 @@ export class Recording {
         kind: 'process-exited',
         node: 'recorder',
         of: incarnation,
-        reason: exit.signal ? 'killed' : exit.code === 0 ? 'stopped' : 'failed',
+        reason:
+          exit.signal || (error === undefined && wasKilled(exit))
+            ? 'killed'
+            : exit.code === 0
+              ? 'stopped'
+              : 'failed',
         code: exit.code,
         signal: exit.signal,
         ...(error === undefined ? {} : { error }),
