@@ -75,6 +75,7 @@ describe('the package for Debian', () => {
 
   it('needs the libraries that it is linked against, and no particular desktop', () => {
     expect(control).toMatch(/^Depends: .*libgtk-3-0.*libasound2/m);
+    expect(control).toMatch(/^Depends: .*libc6 \(>= 2\.34\)/m);
     expect(control).not.toContain('kde');
   });
 
@@ -83,7 +84,7 @@ describe('the package for Debian', () => {
   });
 
   it('runs commands without any Node of the system', async () => {
-    const { stdout } = await lab('run', 'leader-crash', '--json');
+    const { stdout } = await lab('run', 'stale-read', '--json');
     expect(JSON.parse(stdout)).toMatchObject({ ok: true, engine: 'process' });
   }, 60_000);
 

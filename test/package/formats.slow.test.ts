@@ -25,3 +25,9 @@ it('where a program is missing it is named, with what brings it', () => {
   expect(status).toBe(2);
   expect(stderr).toMatch(process.platform === 'darwin' ? /made on Linux or Windows/ : /needs makensis.*nsis/);
 });
+
+it('--help prints the usage and exits with 0', () => {
+  const { status, stdout } = spawnSync(process.execPath, [script, '--help'], { encoding: 'utf8' });
+  expect(status).toBe(0);
+  expect(stdout).toMatch(/^Usage: .*npm \| deb[^]*QUORUM_LAB_ELECTRON=/);
+});

@@ -14,15 +14,8 @@ import { gzipSync } from 'node:zlib';
 import { flipFuses } from '@electron/fuses';
 import { packager, type Options } from '@electron/packager';
 import { fuses } from '../fuses.ts';
-
-/** Another Electron than the one that is downloaded by itself: for machines that cannot. */
-export interface GivenElectron {
-  readonly version: string;
-  /** Holds `electron-v<version>-<platform>-<arch>.zip`. */
-  readonly zipFolder: string;
-  /** A build of better-sqlite3 that this one can load. */
-  readonly sqliteBinding?: string;
-}
+import { reasonOf } from '../../runtime/reason.ts';
+import { GIVEN_ELECTRON_SYNTAX, type GivenElectron } from './given-electron.ts';
 
 /** How one system has it. */
 export interface AppForm {
@@ -50,12 +43,13 @@ export async function packApp(
   given?: GivenElectron,
 ): Promise<string> {
   addSqlite(root, staged, form, given?.sqliteBinding);
+  const electronVersion = given?.version ?? installedElectron(root);
   const [folder] = await packager({
     dir: staged,
     name: 'Quorum Lab',
     platform: form.platform,
     arch: form.arch,
-    electronVersion: given?.version ?? installedElectron(root),
+    electronVersion,
     ...(given === undefined ? {} : { electronZipDir: given.zipFolder }),
     out: destination,
     overwrite: true,
@@ -76,9 +70,23 @@ export async function packApp(
         await flipFuses(path.join(buildPath, form.executable), fuses);
       },
     ],
+  }).catch((error: unknown) => {
+    throw explainDownload(error, `electron-v${electronVersion}-${form.platform}-${form.arch}.zip`);
   });
   if (folder === undefined) throw new Error('Nothing was packaged.');
   return folder;
+}
+
+/** Replaces the error of a failed download, often just "fetch failed", with one that names the archive and a remedy. Returns other errors unchanged. */
+function explainDownload(error: unknown, archive: string): unknown {
+  if (!(error instanceof Error)) return error;
+  const isNetworkError = error instanceof TypeError && ['fetch failed', 'terminated'].includes(error.message);
+  if (!isNetworkError && !('response' in error)) return error;
+  const why = (isNetworkError && reasonOf(error.cause ?? '')) || error.message;
+  return new Error(
+    `Could not download ${archive} (${why}). Check the network connection, or put that archive in a folder and set ${GIVEN_ELECTRON_SYNTAX}.`,
+    { cause: error },
+  );
 }
 
 function installedElectron(root: string): string {
@@ -86,8 +94,13 @@ function installedElectron(root: string): string {
   return (JSON.parse(readFileSync(file, 'utf8')) as { version: string }).version;
 }
 
-/** Without its sources, and of its builds the one for this system. */
-function addSqlite(root: string, staged: string, form: AppForm, binding: string | undefined): void {
+/** Copies better-sqlite3 into `staged`, without its sources and with only the binary for the given system. */
+export function addSqlite(
+  root: string,
+  staged: string,
+  form: Pick<AppForm, 'platform' | 'arch'>,
+  binding?: string,
+): void {
   const from = path.join(root, SQLITE);
   const to = path.join(staged, SQLITE);
   rmSync(to, { recursive: true, force: true });

@@ -7,6 +7,8 @@ const SIZES = [16, 32, 48, 128, 256, 512];
 const TRACE_TYPE = 'application/vnd.quorum-lab.trace';
 /** Electron is linked against this library, and the installer calls it a recommendation. */
 const SOUND = 'libasound2t64 | libasound2';
+/** The prebuilt binary of better-sqlite3 uses symbols of this version. */
+const GLIBC = 'libc6 (>= 2.34)';
 
 /** @param app the folder of the packaged app @param compression zstd is quick and not known to Debian 11 @returns the file */
 export async function packDeb(
@@ -44,7 +46,7 @@ export async function packDeb(
   installer.generateOptions();
   // For the desktop's trash, which the lab does not use, a bare Debian would be given half of KDE.
   const needed = installer.options.depends.filter((one) => !one.includes('trash-cli'));
-  installer.options.depends = [...needed, SOUND];
+  installer.options.depends = [...needed, SOUND, GLIBC];
   await installer.createStagingDir();
   await installer.createContents();
   await installer.createPackage();

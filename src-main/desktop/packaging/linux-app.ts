@@ -1,7 +1,8 @@
 /** The desktop app for Linux: a folder that runs from anywhere. */
 import { chmodSync, copyFileSync } from 'node:fs';
 import path from 'node:path';
-import { packApp, type GivenElectron } from './app.ts';
+import { packApp } from './app.ts';
+import type { GivenElectron } from './given-electron.ts';
 
 const EXECUTABLE = 'quorum-lab-window';
 

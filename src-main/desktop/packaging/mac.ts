@@ -2,7 +2,8 @@
 import { chmodSync, copyFileSync, cpSync, mkdirSync, rmSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
 import type { Options } from '@electron/packager';
-import { packApp, type GivenElectron } from './app.ts';
+import { packApp } from './app.ts';
+import type { GivenElectron } from './given-electron.ts';
 import { runTool } from './tool.ts';
 
 const BUNDLE = 'Quorum Lab.app';

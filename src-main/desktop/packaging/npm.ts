@@ -3,11 +3,13 @@ import path from 'node:path';
 
 /** Makes the tarball that `npm install --global FILE` takes. @param staged what it holds @returns where it is */
 export function packNpm(staged: string, destination: string): string {
-  const { status, stdout, stderr } = spawnSync(
-    'npm',
-    ['pack', staged, '--pack-destination', destination, '--json', '--ignore-scripts'],
-    { encoding: 'utf8', shell: process.platform === 'win32' },
-  );
+  // On Windows npm is a script that only a shell can start. No path appears in the command, so none needs quoting.
+  const { status, stdout, stderr } = spawnSync('npm pack . --json --ignore-scripts', {
+    cwd: staged,
+    env: { ...process.env, npm_config_pack_destination: path.resolve(destination) },
+    encoding: 'utf8',
+    shell: true,
+  });
   if (status !== 0) throw new Error(`npm pack failed:\n${stderr.trim()}`);
   // A list, and since npm 11 an object by the package's name.
   const answer = JSON.parse(stdout) as { filename: string }[] | Record<string, { filename: string }>;

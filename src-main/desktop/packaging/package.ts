@@ -3,8 +3,8 @@ import { mkdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { reasonOf } from '../../runtime/reason.ts';
 import { build } from '../launcher/build.ts';
-import type { GivenElectron } from './app.ts';
 import { packDeb } from './deb.ts';
+import { GIVEN_ELECTRON_SYNTAX, parseGivenElectron, type GivenElectron } from './given-electron.ts';
 import { packLinuxApp } from './linux-app.ts';
 import { packDmg, packMacApp, packMacZip } from './mac.ts';
 import { packNpm } from './npm.ts';
@@ -18,12 +18,7 @@ const dist = path.join(root, 'dist');
 const staged = path.join(dist, 'stage');
 const { version } = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8')) as { version: string };
 
-/** `QUORUM_LAB_ELECTRON=VERSION:FOLDER[:SQLITE]` names an Electron for machines that cannot download one. */
-function givenElectron(): GivenElectron | undefined {
-  const [electron, zipFolder, sqliteBinding] = process.env['QUORUM_LAB_ELECTRON']?.split(':') ?? [];
-  if (electron === undefined || zipFolder === undefined) return undefined;
-  return { version: electron, zipFolder, ...(sqliteBinding === undefined ? {} : { sqliteBinding }) };
-}
+const givenElectron = (): GivenElectron | undefined => parseGivenElectron(process.env['QUORUM_LAB_ELECTRON']);
 
 /** Several formats hold the same app, which is made once. */
 function once(make: () => Promise<string>): () => Promise<string> {
@@ -92,6 +87,15 @@ const FORMATS: Readonly<Record<string, Format>> = {
   dmg: { make: async () => packDmg(await macApp(), version, dist), madeOn: { darwin: 'macOS' } },
 };
 const USAGE = `npm run package -- ${Object.keys(FORMATS).join(' | ')}`;
+const HELP = `Usage: ${USAGE}
+
+Builds the app once and writes each named package to dist/. You can name several.
+
+The desktop packages download Electron. To use a local archive instead, set
+  ${GIVEN_ELECTRON_SYNTAX}
+FOLDER contains electron-vVERSION-PLATFORM-ARCH.zip. SQLITE is an optional build of better-sqlite3.
+
+resources/packaging/README.md describes the formats and code signing.`;
 
 /** One sentence on why this machine cannot make the format; undefined where it can. */
 function obstacle(name: string): string | undefined {
@@ -106,6 +110,10 @@ function obstacle(name: string): string | undefined {
 }
 
 async function main(names: readonly string[]): Promise<number> {
+  if (names.includes('--help') || names.includes('-h')) {
+    console.log(HELP);
+    return 0;
+  }
   const found =
     names.length === 0
       ? `Say what to make: ${USAGE}`

@@ -20,7 +20,7 @@ const NATIVE = 'better-sqlite3';
 /** The mark of a build belongs to the machine that made it; what packages are made with is in them already. */
 const LEFT_OUT = new Set(['out/.built-from', 'resources/packaging']);
 
-/** Fills `folder` anew from a finished build. */
+/** Empties `folder` and fills it from a finished build. */
 export function stage(root: string, folder: string): void {
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true });
@@ -34,11 +34,18 @@ export function stage(root: string, folder: string): void {
   const manifest = {
     ...{ name, productName, version, description, license, type, main, bin },
     desktopName: `${name}.desktop`,
+    ...repositoryField(process.env),
     engines: given.engines,
     dependencies: { [NATIVE]: given.dependencies[NATIVE] },
   };
   writeFileSync(path.join(folder, 'package.json'), `${JSON.stringify(manifest, undefined, 2)}\n`);
   writeFileSync(path.join(folder, 'README.md'), readme(productName));
+}
+
+/** npm accepts a package with provenance only if `repository` names the repository whose workflow publishes it. */
+function repositoryField(environment: NodeJS.ProcessEnv): { repository?: { type: 'git'; url: string } } {
+  const { GITHUB_SERVER_URL: server, GITHUB_REPOSITORY: name } = environment;
+  return server && name ? { repository: { type: 'git', url: `git+${server}/${name}.git` } } : {};
 }
 
 function readme(productName: string): string {

@@ -1,7 +1,8 @@
 /** What people install on Windows: an installer for one person, and a folder that runs from anywhere. */
 import { readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { packApp, type GivenElectron } from './app.ts';
+import { packApp } from './app.ts';
+import type { GivenElectron } from './given-electron.ts';
 import { runTool } from './tool.ts';
 
 const EXECUTABLE = 'Quorum Lab.exe';

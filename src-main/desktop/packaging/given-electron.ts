@@ -1,0 +1,30 @@
+/** `QUORUM_LAB_ELECTRON` names a local Electron archive, for machines that cannot download one. */
+
+/** Another Electron than the one that is downloaded by itself: for machines that cannot. */
+export interface GivenElectron {
+  readonly version: string;
+  /** Holds `electron-v<version>-<platform>-<arch>.zip`. */
+  readonly zipFolder: string;
+  /** A build of better-sqlite3 that this one can load. */
+  readonly sqliteBinding?: string;
+}
+
+export const GIVEN_ELECTRON_SYNTAX = 'QUORUM_LAB_ELECTRON=VERSION:FOLDER[:SQLITE]';
+
+/**
+ * Parses the variable. On Windows the colon of a drive letter belongs to the path.
+ * @returns undefined if the variable is unset or empty
+ * @throws if the value is malformed
+ */
+export function parseGivenElectron(
+  value: string | undefined,
+  platform: NodeJS.Platform = process.platform,
+): GivenElectron | undefined {
+  if (value === undefined || value === '') return undefined;
+  const drive = platform === 'win32' ? String.raw`(?:[A-Za-z]:[\\/])?` : '';
+  const [, version, zipFolder, sqliteBinding] =
+    new RegExp(`^([^:]+):(${drive}[^:]+)(?::(.+))?$`).exec(value) ?? [];
+  if (version === undefined || zipFolder === undefined)
+    throw new Error(`QUORUM_LAB_ELECTRON is "${value}". Write ${GIVEN_ELECTRON_SYNTAX}, or unset it.`);
+  return { version, zipFolder, ...(sqliteBinding === undefined ? {} : { sqliteBinding }) };
+}
