@@ -61,7 +61,7 @@ export class Cluster {
     this.members = NAMES.map((name, at) => {
       const own = path.join(folder, name);
       mkdirSync(own, { recursive: true });
-      const ports = { peerPort: port(), apiPort: port(), gossipPort: port() };
+      const ports = { peerPort: port(), apiPort: port(), gossipPort: port(), unusedPort: port() };
       return { name, host: `127.0.1.${at + 1}`, ...ports, folder: own, logsJson: at === 1 };
     });
     this.#watching = this.members.map((member) => this.#watch(member));

@@ -7,7 +7,7 @@ export const nomad: Program = {
   tells: { names: true, terms: false },
   noticesLoss: true,
   args: (member, all) => {
-    const { name, host, peerPort, apiPort, gossipPort, folder, logsJson } = member;
+    const { name, host, peerPort, apiPort, gossipPort, unusedPort, folder, logsJson } = member;
     const config = {
       name,
       data_dir: folder,
@@ -26,8 +26,13 @@ export const nomad: Program = {
           retry_interval: '1s',
         },
       },
-      // It would look for an agent of Consul on this machine.
-      consul: { auto_advertise: false, server_auto_join: false, client_auto_join: false },
+      // Nomad calls Consul even with these features off. By default it would reach a real agent on this machine.
+      consul: {
+        address: `127.0.0.1:${unusedPort}`,
+        auto_advertise: false,
+        server_auto_join: false,
+        client_auto_join: false,
+      },
       disable_update_check: true,
       log_json: logsJson,
     };

@@ -9,6 +9,8 @@ export interface Member {
   readonly apiPort: number;
   /** Of a program whose members gossip besides. It is no link that can be cut. */
   readonly gossipPort: number;
+  /** Reserved for this run, and nothing listens on it. It replaces the default address of a service that the program would call. */
+  readonly unusedPort: number;
   /** For what it keeps on its disk. */
   readonly folder: string;
   /** Logs in JSON, where the program can do both: one cluster then tries both forms. */
