@@ -59,7 +59,7 @@ export function displayObstacle(machine: Machine): Obstacle | undefined {
   if (machine.platform !== 'linux') return undefined;
   const { DISPLAY: x, WAYLAND_DISPLAY: wayland, XDG_RUNTIME_DIR: runtime } = machine.environment;
   if (wayland) {
-    const socket = path.isAbsolute(wayland) ? wayland : path.join(runtime ?? '/run', wayland);
+    const socket = path.posix.isAbsolute(wayland) ? wayland : path.posix.join(runtime ?? '/run', wayland);
     if (machine.fileExists(socket)) return undefined;
   }
   if (!x) {

@@ -88,7 +88,7 @@ describe('a new protocol', () => {
         .some(({ messageText }) => MISSED.test(ts.flattenDiagnosticMessageText(messageText, '\n'))),
     );
     expect(lacking.map((file) => path.relative(path.join(root, 'src-main'), file)).sort()).toEqual(
-      RECORDS.map(([file]) => file).sort(),
+      RECORDS.map(([file]) => path.normalize(file)).sort(),
     );
   }, 60_000);
 

@@ -1,3 +1,4 @@
+import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { OpenRequests, requestsIn, type OpenRequest } from '../../../src-main/desktop/open-requests.ts';
 
@@ -7,9 +8,9 @@ describe('what the system asks the app to open', () => {
   it('is found among arguments, relative to the folder they were given in', () => {
     const argv = ['--no-sandbox', '/apps/quorum-lab', 'runs/a.qlab', link, '/b/C.QLAB', 'notes.txt'];
     expect(requestsIn(argv, '/home/ada')).toEqual([
-      { kind: 'trace', file: '/home/ada/runs/a.qlab' },
+      { kind: 'trace', file: path.resolve('/home/ada/runs/a.qlab') },
       { kind: 'link', link },
-      { kind: 'trace', file: '/b/C.QLAB' },
+      { kind: 'trace', file: path.resolve('/b/C.QLAB') },
     ]);
   });
 

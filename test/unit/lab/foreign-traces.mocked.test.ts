@@ -63,10 +63,16 @@ describe('a trace that is taken in', () => {
     const incoming = await foreign.take(file, (bytes, ofBytes) => told.push([bytes, ofBytes]));
     expect(told).toEqual([8 * MIB, 16 * MIB, size].map((bytes) => [bytes, size]));
     expect(readFileSync(incoming.file).equals(readFileSync(file))).toBe(true);
+  });
+
+  it('can be read only by its owner', async (context) => {
+    if (process.platform === 'win32') context.skip('Windows has no POSIX file modes');
+    const incoming = await foreign.take(original(100));
     expect(statSync(incoming.file).mode & 0o777).toBe(0o600);
   });
 
-  it('takes no room for its holes', async () => {
+  it('takes no room for its holes', async (context) => {
+    if (process.platform === 'win32') context.skip('Node cannot create sparse files on Windows');
     const size = 100 * MIB + 5;
     const file = original(3 * MIB);
     truncateSync(file, size);

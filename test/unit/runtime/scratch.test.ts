@@ -19,7 +19,7 @@ afterEach(() => {
   rmSync(folder, { recursive: true });
 });
 
-const source = path.resolve(import.meta.dirname, '../../../src-main/runtime/scratch.ts');
+const source = new URL('../../../src-main/runtime/scratch.ts', import.meta.url).href;
 /** Makes a folder here and one there, and begins a file, as a lab at work does. */
 const script = `
   import { mkdirSync, writeFileSync } from 'node:fs';

@@ -94,7 +94,8 @@ describe('lab fork', () => {
     expect(readFileSync(first).equals(before)).toBe(true);
   }, 60_000);
 
-  it('leaves nothing when it is interrupted', async () => {
+  it('leaves nothing when it is interrupted', async (context) => {
+    if (process.platform === 'win32') context.skip('Windows cannot send SIGINT to a single process');
     const long = path.join(folder, 'home', 'long.json');
     writeFileSync(long, idleScenario('For an hour', { clients: 8 }, 3_600_000));
     const child = spawn(process.execPath, args('--trace', second, '--scenario', long), { env });

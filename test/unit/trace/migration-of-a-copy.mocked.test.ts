@@ -21,17 +21,16 @@ const GOLDEN = resolve(import.meta.dirname, '../../golden/traces/v1.qlab');
 
 let folder: string;
 let file: string;
-let temporary: string | undefined;
+let temporary: string;
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'migration-of-a-copy-'));
   file = join(folder, 'v1.qlab');
   copyFileSync(GOLDEN, file);
-  temporary = process.env['TMPDIR'];
-  process.env['TMPDIR'] = mkdtempSync(join(folder, 'temporary-'));
+  temporary = mkdtempSync(join(folder, 'temporary-'));
+  for (const name of ['TMPDIR', 'TEMP']) vi.stubEnv(name, temporary);
 });
 afterEach(() => {
-  if (temporary === undefined) delete process.env['TMPDIR'];
-  else process.env['TMPDIR'] = temporary;
+  vi.unstubAllEnvs();
   rmSync(folder, { recursive: true });
 });
 
@@ -48,7 +47,7 @@ describe('a trace of version 1 that cannot be written', () => {
       expect(trace.query('bookmarks', {}).bookmarks.map(({ title }) => title)).toContain('Here it began');
       trace.close();
       expect(readFileSync(file).equals(readFileSync(GOLDEN))).toBe(true);
-      expect(readdirSync(process.env['TMPDIR'] ?? '')).toEqual([]);
+      expect(readdirSync(temporary)).toEqual([]);
       const database = openDatabase(file, { readonly: true });
       expect(database.pragma('user_version', { simple: true })).toBe(1);
       database.close();
@@ -58,6 +57,6 @@ describe('a trace of version 1 that cannot be written', () => {
   it('is refused where something else is wrong with it', () => {
     refusal = 'SQLITE_CORRUPT';
     expect(() => openTrace(file)).toThrow(/v1\.qlab is damaged/);
-    expect(readdirSync(process.env['TMPDIR'] ?? '')).toEqual([]);
+    expect(readdirSync(temporary)).toEqual([]);
   });
 });

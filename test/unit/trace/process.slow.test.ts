@@ -23,10 +23,18 @@ const children: ChildProcess[] = [];
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'process-'));
 });
-afterEach(() => {
-  for (const child of children.splice(0)) child.kill('SIGKILL');
+afterEach(async () => {
+  // Windows cannot delete a trace that a process still has open.
+  await Promise.all(children.splice(0).map(kill));
   rmSync(folder, { recursive: true });
 });
+
+async function kill(child: ChildProcess): Promise<void> {
+  if (child.exitCode !== null || child.signalCode !== null) return;
+  const exited = once(child, 'exit');
+  child.kill('SIGKILL');
+  await exited;
+}
 
 /** A forked entry and what it has said so far. */
 class Peer<From extends { kind: string }, To extends object> {
@@ -60,12 +68,6 @@ class Peer<From extends { kind: string }, To extends object> {
       }
       await new Promise<void>((wake) => (this.#wake = wake));
     }
-  }
-
-  async kill(): Promise<void> {
-    const gone = once(this.child, 'exit');
-    this.child.kill('SIGKILL');
-    await gone;
   }
 }
 
@@ -143,7 +145,7 @@ describe('a recorder process', () => {
     await first.hear('ready');
     first.say({ kind: 'watch', hz: 30 });
     await snapshotWith(first, ({ events }) => events === 259);
-    await first.kill();
+    await kill(first.child);
     const trace = openTrace(join(folder, 'run.qlab'));
     expect(trace.query('info', {})).toMatchObject({
       status: 'truncated',
@@ -195,7 +197,8 @@ describe('a recorder process', () => {
     trace.close();
   });
 
-  it('goes on after Ctrl+C in the terminal of its parent, and a reader too', async () => {
+  it('goes on after Ctrl+C in the terminal of its parent, and a reader too', async (context) => {
+    if (process.platform === 'win32') context.skip('Windows cannot send SIGINT to a single process');
     const run = writeSampleRun(folder);
     const recorder = startRecorder(run);
     await recorder.hear('ready');

@@ -174,7 +174,7 @@ describe('what only a trial needs', () => {
   it('is gone when threads were ended in the midst of one', async () => {
     const temporary = path.join(folder, 'temporary');
     mkdirSync(temporary);
-    vi.stubEnv('TMPDIR', temporary);
+    for (const name of ['TMPDIR', 'TEMP']) vi.stubEnv(name, temporary);
     try {
       const recorded = text.replace('[election,', '[redirections,');
       const numbers = Array.from({ length: 1_000 }, (_, at) => at + 1);
