@@ -48,6 +48,8 @@ export class SpoolFolder {
   readonly #sources = new Map<string, Stream[]>();
   /** Files that were handed out whole and have others behind them, with the time of their newest event: a long run has thousands. */
   readonly #ended = new Map<string, Nanoseconds>();
+  /** Deleted files that the folder may still list. Windows can list a file until every process has closed it. */
+  #removed = new Set<string>();
   #originNs: bigint | undefined;
   #previousRoundNs: Nanoseconds = 0;
   #reachedNs: Nanoseconds = 0;
@@ -124,6 +126,7 @@ export class SpoolFolder {
       try {
         rmSync(join(this.#folder, file), { force: true });
         this.#ended.delete(file);
+        this.#removed.add(file);
       } catch {
         // Another program holds it, as a virus scanner does on Windows.
       }
@@ -145,8 +148,11 @@ export class SpoolFolder {
   }
 
   #findFiles(): void {
-    for (const file of readdirSync(this.#folder)) {
-      if (this.#streams.has(file) || this.#ended.has(file) || spoolOwner(file) === undefined) continue;
+    const files = readdirSync(this.#folder);
+    if (this.#removed.size > 0) this.#removed = new Set(files.filter((file) => this.#removed.has(file)));
+    for (const file of files) {
+      const isKnown = this.#streams.has(file) || this.#ended.has(file) || this.#removed.has(file);
+      if (isKnown || spoolOwner(file) === undefined) continue;
       const reader = new SpoolReader(join(this.#folder, file), this.#positions.get(file));
       reader.continueFrom(this.#seqBefore(reader));
       const stream = { file, reader, queue: [], next: 0, readNs: 0, atEnd: false };

@@ -2,6 +2,7 @@ import {
   mkdirSync,
   mkdtempSync,
   readdirSync,
+  readFileSync,
   rmdirSync,
   rmSync,
   statSync,
@@ -150,9 +151,7 @@ describe('a spool in parts', () => {
     expect(parts().length).toBeGreaterThan(5);
     spools.round(true);
     spools.removeRead(150);
-    const left = parts();
-    expect(left.length).toBeLessThan(5);
-    expect(path.basename(writer.file)).toBe(left.at(-1));
+    expect(path.basename(writer.file)).toBe(parts().at(-1));
     writer.record({ kind: 'node-stopped', reason: 'x' }, 0, undefined, 201);
     writer.close();
     events.push(...spools.round(true).events);
@@ -166,6 +165,9 @@ describe('a spool in parts', () => {
       ({ caughtUp } = round);
     }
     expect(seen).toEqual(events);
+    for (const open of [spools, late]) open.close();
+    // Windows may list a deleted file until its last reader has closed it.
+    expect(parts().length).toBeLessThan(5);
   });
 
   it('goes on for a recorder that takes over, and lacks its beginning for one who knows nothing of it', () => {
@@ -182,6 +184,20 @@ describe('a spool in parts', () => {
     const { events } = stranger.round(true);
     expect(events[0]?.missing).toBe((events[0]?.seq ?? 0) - 1);
     expect(events[0]?.missing).toBeGreaterThan(100);
+    for (const open of [first, next, stranger]) open.close();
+  });
+
+  it('is not read twice where the folder still lists a deleted part', () => {
+    writeParts(200).close();
+    const spools = new SpoolFolder(folder, new Map());
+    spools.round(true);
+    spools.round(true);
+    const first = path.join(folder, parts()[0] ?? '');
+    const bytes = readFileSync(first);
+    spools.removeRead(Infinity);
+    writeFileSync(first, bytes);
+    expect(spools.round(true).events).toEqual([]);
+    spools.close();
   });
 
   it('is let go of later where another program holds a part of it', () => {
