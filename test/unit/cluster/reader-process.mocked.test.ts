@@ -58,6 +58,15 @@ it('gives each question its time from when its turn comes, not from when it was 
   ]);
 });
 
+it('is not closed until its process has exited', async () => {
+  const reader = await ReaderProcess.open('run.qlab', {} as Reaper);
+  const closed = vi.fn();
+  void reader.close().then(closed);
+  await vi.runAllTimersAsync();
+  expect(children.at(-1)?.signals).toEqual(['SIGKILL']);
+  expect(closed).not.toHaveBeenCalled();
+});
+
 it('may take longer to be ready where it has to bring a trace of an earlier version to this one', async () => {
   const earlier = path.resolve(import.meta.dirname, '../../golden/traces/v1.qlab');
   for (const file of ['run.qlab', earlier]) await ReaderProcess.open(file, {} as Reaper);

@@ -12,7 +12,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { migrate, schemaOf } from '../../../src-main/trace/migrate/migrate.ts';
-import type { QueryName, QueryParams } from '../../../src-main/trace/model/queries.ts';
+import type { QueryAnswer, QueryName, QueryParams } from '../../../src-main/trace/model/queries.ts';
 import type { LaneSegment } from '../../../src-main/trace/model/timeline-rows.ts';
 import type { ElectionRow } from '../../../src-main/trace/model/rows.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
@@ -70,6 +70,12 @@ function comparable(query: QueryName, answer: unknown): unknown {
         ...{ number, term, leader, previousLeader, electedNs, firstCommitNs, event },
       }),
     );
+  // Bucket bounds are powers, whose last digit depends on the system and the version of Node.
+  if (query === 'latencies')
+    return (answer as QueryAnswer<'latencies'>).classes.map(({ toMs, count }) => [
+      toMs.toPrecision(12),
+      count,
+    ]);
   if (query === 'info') return { ...(answer as object), schemaVersion: 0, fileBytes: 0 };
   if (query !== 'lanes') return answer;
   const { segments } = answer as { segments: LaneSegment[] };
