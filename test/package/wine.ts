@@ -7,6 +7,12 @@ import { reasonOf } from '../../src-main/runtime/reason.ts';
 
 const WINE = '/usr/lib/wine/wine64';
 const WINE_SERVER = '/usr/lib/wine/wineserver64';
+/**
+ * Debian's Wine has no preloader to reserve the addresses that Windows programs need. With address randomization, a process occasionally fails to
+ * start ("failed to map the shared user data"; Node reports "spawn UNKNOWN"). `setarch -R` turns it off for Wine's processes, where that is permitted.
+ */
+const [LAUNCHER, ...LAUNCHER_ARGS]: readonly [string, ...string[]] =
+  spawnSync('setarch', ['-R', 'true']).status === 0 ? ['setarch', '-R', WINE] : [WINE];
 
 export class Wine {
   /** A temporary folder that contains the prefix. Callers may put their own files in it. */
@@ -23,12 +29,20 @@ export class Wine {
 
   /** Runs a program to its end. */
   run(...args: string[]): { status: number | null; stdout: string } {
-    return spawnSync(WINE, args, { encoding: 'utf8', env: this.#environment, timeout: 120_000 });
+    return spawnSync(LAUNCHER, [...LAUNCHER_ARGS, ...args], {
+      encoding: 'utf8',
+      env: this.#environment,
+      timeout: 120_000,
+    });
   }
 
   /** Starts a program. `options.env` is added to Wine's environment. */
   start(args: readonly string[], options: SpawnOptions = {}): ChildProcess {
-    return spawn(WINE, args, { stdio: 'ignore', ...options, env: { ...this.#environment, ...options.env } });
+    return spawn(LAUNCHER, [...LAUNCHER_ARGS, ...args], {
+      stdio: 'ignore',
+      ...options,
+      env: { ...this.#environment, ...options.env },
+    });
   }
 
   /** Returns the Linux pids of the processes in this prefix whose command line contains `program`. */
