@@ -10,6 +10,6 @@ export const isFullSize = process.env['QUORUM_LAB_FULL_SIZE'] === '1';
 export const sized = <T>(sample: T, full: T): T => (isFullSize ? full : sample);
 
 /** Defines a test only in the campaign. Use it where a cheaper test covers the same behaviour, and name that test. */
-export function itInCampaign(name: string, test: () => Promise<void>): void {
-  if (isFullSize) it(name, test);
+export function itInCampaign(name: string, test: () => unknown, timeoutMs?: number): void {
+  if (isFullSize) it(name, test, timeoutMs);
 }

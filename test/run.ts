@@ -32,7 +32,8 @@ async function run(suite: Suite, { checks, tests }: Selection, policy: SkipPolic
 
   if (checks.length > 0) console.log(`Checking ${checks.join(' and ')}…`);
   await Promise.all(checks.map((stage) => runTools(stage).then(record)));
-  if (!hasFailed() && tests.some(({ stage }) => stage !== 'unit')) record(await runTools('build'));
+  if (!hasFailed() && tests.some(({ stage }) => stage !== 'unit' || suite !== 'quick'))
+    record(await runTools('build'));
   if (!hasFailed()) for (const { stage, files } of tests) record(await runTests(stage, files, suite));
   else if (tests.length > 0) console.log('No tests were run. Fix the errors above first.');
 

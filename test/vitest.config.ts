@@ -9,7 +9,7 @@ const root = path.resolve(import.meta.dirname, '..');
 /** They put something else in the place of a module, so each needs modules of its own. */
 const mocked = 'test/unit/**/*.mocked{,.slow}.test.ts';
 /** A cluster to which clients write without a pause takes all the processors there are: whatever runs beside it waits, and it waits for that. */
-const live = 'test/e2e/gallery-live.slow.test.ts';
+const live = 'test/e2e/gallery-live.campaign.test.ts';
 /** They measure times to the millisecond, or have many nodes that die and come back. */
 const alone = 'test/cluster/{faults-measured,heavy-scenarios,membership}.*.test.ts';
 /** Vitest would leave one processor to whoever watches, which is half of a small machine. */

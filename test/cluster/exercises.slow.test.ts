@@ -4,7 +4,7 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Graded } from '../../src-main/exercises/model/graded.ts';
 import { resultsText } from '../../src-main/exercises/results-file.ts';
-import { sized } from '../full-size.ts';
+import { itInCampaign } from '../full-size.ts';
 import { ScenarioFolder } from './a-scenario.ts';
 import { lab } from './the-lab.ts';
 
@@ -43,15 +43,19 @@ describe('an exercise on real processes', () => {
     }
   }, 60_000);
 
-  it('is not solved by doing nothing, and every objective says why', async () => {
-    const { code, said } = await json<Graded>(
-      ...['exercise', 'run', EXERCISE, '--play', 'nothing', '--trace', folder.trace('nothing')],
-      ...['--engine', sized('simulation', 'process')],
-    );
-    expect(code).toBe(1);
-    expect(said.objectives.map(({ verdict }) => verdict)).toEqual(['not-yet', 'not-yet']);
-    for (const { reason } of said.objectives) expect(reason).toMatch(/^\S.*\.$/);
-  }, 60_000);
+  // The proof of each shipped exercise covers this in the simulation.
+  itInCampaign(
+    'is not solved by doing nothing, and every objective says why',
+    async () => {
+      const { code, said } = await json<Graded>(
+        ...['exercise', 'run', EXERCISE, '--play', 'nothing', '--trace', folder.trace('nothing')],
+      );
+      expect(code).toBe(1);
+      expect(said.objectives.map(({ verdict }) => verdict)).toEqual(['not-yet', 'not-yet']);
+      for (const { reason } of said.objectives) expect(reason).toMatch(/^\S.*\.$/);
+    },
+    60_000,
+  );
 });
 
 it('a folder of traces and results is one table, without a path', async () => {

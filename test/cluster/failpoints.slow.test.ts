@@ -5,6 +5,7 @@ import { auditDisks } from '../../src-main/cluster/audit.ts';
 import { Reaper } from '../../src-main/cluster/reaper.ts';
 import { DEATH_POINTS } from '../../src-main/trace/model/faults/death-points.ts';
 import type { DeathPoint } from '../../src-main/trace/model/faults/death-points.ts';
+import { sized } from '../full-size.ts';
 import { startCluster, type TestCluster } from './a-cluster.ts';
 import { drive, promoteAll } from './death-drives.ts';
 import { logsOf } from './disks-compared.ts';
@@ -32,7 +33,8 @@ afterAll(() => {
 });
 
 describe('A node that dies at a point of its work', () => {
-  it.each(DEATH_POINTS)(
+  // `test/unit/simulation/death-points.test.ts` covers every point with the same host loop.
+  it.each(DEATH_POINTS.filter((_, at) => at % sized(3, 1) === 0))(
     'comes back from %s, and the cluster agrees',
     async (point) => {
       for (let round = 0; round < rounds; round++) await dieAt(point);

@@ -2,6 +2,7 @@
 import type { Locator } from 'playwright';
 import { expect, it } from 'vitest';
 import type { MessageRow } from '../../src-main/trace/model/rows.ts';
+import { itInCampaign } from '../full-size.ts';
 import type { FaultWindow } from './harness/fault-window.ts';
 import { inCluster } from './harness/in-cluster.ts';
 
@@ -45,7 +46,8 @@ async function cameTwice(
 }
 
 inCluster('faults on messages', (whole) => {
-  it('are done to links and show in what comes over them', async () => {
+  // The unit tests of the doors cover these effects, and `faults-drawn.slow.test.ts` covers the forms.
+  itInCampaign('are done to links and show in what comes over them', async () => {
     const window = await whole(8);
     const startedNs = await window.now();
     /** Who hears too little stands for another leader, so each fault finds the one of its time. */

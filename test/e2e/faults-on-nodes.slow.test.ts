@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import type { EventDetail } from '../../src-main/trace/model/rows.ts';
 import type { EventKind } from '../../src-main/trace/model/events.ts';
+import { itInCampaign } from '../full-size.ts';
 import type { FaultWindow } from './harness/fault-window.ts';
 import { inCluster } from './harness/in-cluster.ts';
 
@@ -76,7 +77,8 @@ inCluster('faults on processes', (whole) => {
     await window.heal();
   });
 
-  it('are done to clocks and show in who times out', async () => {
+  // `test/cluster/faults.slow.test.ts` covers these effects, and the test above covers the forms.
+  itInCampaign('are done to clocks and show in who times out', async () => {
     const window = await whole();
     const { page } = window;
     // Who stood may lead by now, and a leader does not time out: each fault is done to a follower who did not stand last.

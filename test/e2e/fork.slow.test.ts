@@ -6,6 +6,7 @@ import type { Page } from 'playwright';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { runHeader } from '../../src-main/scenarios/header.ts';
 import { writeSimulatedTrace } from '../../src-main/simulation/write-trace.ts';
+import { itInCampaign } from '../full-size.ts';
 import { faultAt, MS, plainSchedule } from '../unit/simulation/plain-schedule.ts';
 import { expectAccessible } from './harness/accessible.ts';
 import { inWindow } from './harness/every-window.ts';
@@ -73,7 +74,8 @@ inWindow('desktop', 'forking a run', (open) => {
     await shoot(window, 'fork-home');
   });
 
-  it('goes on where nobody leads, and asks for no time of elections', async () => {
+  // `test/cluster/paxos-fork.slow.test.ts` covers these forks, and the test above covers the dialog.
+  itInCampaign('goes on where nobody leads, and asks for no time of elections', async () => {
     const window = await open();
     const { page } = window;
     await page.getByLabel('Protocol').selectOption({ label: 'Basic Paxos' });

@@ -5,6 +5,7 @@ import os from 'node:os';
 import path from 'node:path';
 import type { Page } from 'playwright';
 import { afterAll, beforeAll, it } from 'vitest';
+import { itInCampaign } from '../full-size.ts';
 import { expectAccessible } from './harness/accessible.ts';
 import { inWindow } from './harness/every-window.ts';
 import type { LabWindow } from './harness/launch.ts';
@@ -69,7 +70,8 @@ async function refusesNotes(window: LabWindow): Promise<void> {
 }
 
 inOneWindow('desktop', 'the gallery', (look) => {
-  it('shows Home while it is empty, and a refused file with the reason', async () => {
+  // The browser test below covers the refusal.
+  itInCampaign('shows Home while it is empty, and a refused file with the reason', async () => {
     const window = await look();
     await window.page
       .getByRole('heading', { name: 'Watch a cluster lose its leader' })

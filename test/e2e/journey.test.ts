@@ -1,4 +1,4 @@
-/** The one window test of the quick suite. `keyboard-journey.slow.test.ts` does the same job in both hosts. */
+/** The one window test of the quick suite. `keyboard-journey.slow.test.ts` does the same job by keyboard. */
 import { expect, it } from 'vitest';
 import { expectAccessible } from './harness/accessible.ts';
 import { inAnyWindow } from './harness/every-window.ts';

@@ -2,12 +2,12 @@ import path from 'node:path';
 import { expect, it } from 'vitest';
 import { lab } from '../cluster/the-lab.ts';
 import { expectAccessible } from './harness/accessible.ts';
-import { inEveryWindow } from './harness/every-window.ts';
+import { inAnyWindow } from './harness/every-window.ts';
 import { keepHandedOut } from './harness/handed-out.ts';
 import { ACTIONS_MAX, leaderAfter, Person, WAIT_MS } from './harness/person.ts';
 import { shoot } from './harness/pictures.ts';
 
-inEveryWindow('the main job', (open) => {
+inAnyWindow('the main job', (open) => {
   it('can be done from the keyboard alone, and what was done is saved as a scenario that does it again', async () => {
     const window = await open();
     const { page } = window;

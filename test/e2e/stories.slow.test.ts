@@ -3,6 +3,7 @@ import { rmSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { itInCampaign } from '../full-size.ts';
 import { brokenTrace } from './harness/broken-trace.ts';
 import { inWindow } from './harness/every-window.ts';
 import { recordedCrash } from './harness/recorded-crash.ts';
@@ -21,7 +22,8 @@ const moment = (page: Page, name: RegExp) =>
   page.getByRole('list', { name: 'Key moments' }).getByRole('button', { name });
 
 inWindow('browser', 'a question', (open) => {
-  it('why was there no leader for so long?', async () => {
+  // `ended.slow.test.ts` covers the key moments.
+  itInCampaign('why was there no leader for so long?', async () => {
     const { page } = await open({ open: [crash] });
     await moment(page, /leader n\d lost/).click({ timeout: WAIT_MS });
     const happened = page.getByRole('region', { name: 'What happened' });
@@ -35,7 +37,8 @@ inWindow('browser', 'a question', (open) => {
     await page.getByRole('button', { name: /^detection/ }).waitFor();
   });
 
-  it('what became of my write?', async () => {
+  // `follow.slow.test.ts` follows a write on a live run.
+  itInCampaign('what became of my write?', async () => {
     const { page } = await open();
     await page.getByRole('button', { name: 'Start cluster' }).click({ timeout: WAIT_MS });
     await page.getByTestId('election-chip').waitFor({ timeout: WAIT_MS });
@@ -79,7 +82,8 @@ inWindow('browser', 'a question', (open) => {
       .waitFor({ timeout: WAIT_MS });
   });
 
-  it('what did this Raft do wrong?', async () => {
+  // `checks.slow.test.ts` covers findings.
+  itInCampaign('what did this Raft do wrong?', async () => {
     const { page } = await open({ open: [broken] });
     await moment(page, /first finding/).click({ timeout: WAIT_MS });
     const finding = page.getByTestId('selected-finding');

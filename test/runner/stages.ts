@@ -87,7 +87,7 @@ export async function runTools(stage: CheckStage | 'build'): Promise<Outcome> {
   return { stage, exitCode, seconds: secondsSince(startMs) };
 }
 
-/** Runs test files of one stage. Every stage but `unit` needs a current build. */
+/** Runs test files of one stage. All but the quick unit tests need a current build. */
 export async function runTests(stage: TestStage, files: readonly string[], suite: Suite): Promise<Outcome> {
   const startMs = performance.now();
   const tallyFile = path.join(root, 'test/.results', `${suite}-${stage}.json`);
@@ -98,7 +98,9 @@ export async function runTests(stage: TestStage, files: readonly string[], suite
     QUORUM_LAB_TALLY: tallyFile,
     ...(suite === 'full' ? { QUORUM_LAB_FULL_SIZE: '1' } : {}),
     // Built child processes start in half the time.
-    ...(stage === 'cluster' ? { QUORUM_LAB_CHILDREN: path.join(root, 'out/main') } : {}),
+    ...(stage === 'cluster' || (stage === 'unit' && suite !== 'quick')
+      ? { QUORUM_LAB_CHILDREN: path.join(root, 'out/main') }
+      : {}),
   });
   const tally = existsSync(tallyFile) ? (JSON.parse(readFileSync(tallyFile, 'utf8')) as Tally) : emptyTally();
   return { stage, exitCode, seconds: secondsSince(startMs), tally };
