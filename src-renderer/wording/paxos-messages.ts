@@ -130,7 +130,7 @@ function explainSaid({ type, from, to, term, body }: MessageDetail, words: Proto
       return {
         title: 'Why it was refused',
         text: `${from} refused${reason ? `: ${words.reason(reason)}` : ''}. Now ${to} knows which ballot it has to outbid.`,
-        sections: ['2.5'],
+        sections: ['2.2'],
       };
     }
     case 'Accept':

@@ -32,7 +32,7 @@ export const SOUND: Rules = {
   obeys: (ballot, promised) => ballot >= promised,
   // Else a node that missed a Prepare would accept what an earlier proposer sent late.
   raisePromise: promise,
-  // Paxos Made Simple §2.4: an acceptor records what it answers before it does.
+  // Paxos Made Simple §2.5: an acceptor records what it answers before it does.
   sendPromise: sendWhenDurable,
   sendAccepted: sendWhenDurable,
   keepOwnBallot: promise,

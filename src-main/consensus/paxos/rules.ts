@@ -44,7 +44,7 @@ export const SOUND: Rules = {
   obeys: obey,
   // Else a node that missed a Prepare would accept what its leader's predecessor sent late.
   raisePromise,
-  // Paxos Made Simple §2.4: an acceptor records what it answers before it does.
+  // Paxos Made Simple §2.5: an acceptor records what it answers before it does.
   sendPromise: sendWhenDurable,
   sendAccepted: sendWhenDurable,
   keepOwnBallot(paxos) {

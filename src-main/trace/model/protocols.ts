@@ -42,7 +42,8 @@ const NOBODY_LEADS = 'in basic Paxos nobody leads: every node proposes for its o
 export const READ_PROTOCOLS = {
   raft: {
     name: 'Raft',
-    about: 'Only a node whose log is recent enough can win an election, so a new leader lacks nothing.',
+    about:
+      'Only a node whose log is recent enough can win an election, so a new leader has every committed entry.',
     words: RAFT_WORDS,
     lacks: {},
     messages: RAFT_MESSAGES,

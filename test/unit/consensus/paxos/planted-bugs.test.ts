@@ -38,14 +38,14 @@ const SYMPTOMS: readonly Symptom[] = [
   },
   {
     bug: 'promise-not-durable',
-    rule: '§2.4 a promise is on disk before it is given',
+    rule: '§2.5 a promise is on disk before it is given',
     sound: 0,
     broken: 1,
     see: (setup) => new PaxosAlone(setup).receive('n3', 'Prepare', 103, { from: 1 }).send.length,
   },
   {
     bug: 'ballot-reused',
-    rule: '§2.4 a ballot of its own is on disk before anybody hears of it',
+    rule: '§2.5 a ballot of its own is on disk before anybody hears of it',
     sound: ['meta'],
     broken: undefined,
     see: (setup) =>
@@ -133,7 +133,7 @@ const SYMPTOMS: readonly Symptom[] = [
   },
   {
     bug: 'snapshot-drops-log',
-    rule: '§2.4 what was accepted behind a snapshot is not forgotten',
+    rule: '§2.5 what was accepted behind a snapshot is not forgotten',
     sound: 3,
     broken: 1,
     see(setup) {
@@ -158,14 +158,14 @@ const SYMPTOMS: readonly Symptom[] = [
   },
   {
     bug: 'ack-before-durable',
-    rule: '§2.4 an acceptance is on disk before it is told',
+    rule: '§2.5 an acceptance is on disk before it is told',
     sound: 0,
     broken: 1,
     see: (setup) => new PaxosAlone(setup).accept('n2', 102, [value(1, 102)]).send.length,
   },
   {
     bug: 'wiped-node-rejoins',
-    rule: '§2.4 a disk that has forgotten its promises gives none',
+    rule: '§2.5 a disk that has forgotten its promises gives none',
     sound: ['Reject'],
     broken: ['Promise'],
     see: (setup) =>
