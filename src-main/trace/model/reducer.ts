@@ -3,6 +3,7 @@
  * that they cannot disagree. Feed it in the order of (atNs, source, incarnation, seq).
  */
 import { toldCommand } from './told-command.ts';
+import { isVoter } from '../../consensus/members.ts';
 import type { NodeId, Role, Term } from '../../consensus/replica.ts';
 import { isNode } from './events.ts';
 import type { EventKind, TraceEvent } from './events.ts';
@@ -74,6 +75,7 @@ export function revive(stored: ClusterState): ClusterState {
     node.held ??= [];
     node.connectedTo ??= [];
     node.heldBehind ??= {};
+    countOwnVote(node);
     if (node.configuration !== undefined) continue;
     const known = { ...absentNode(node.id), ...node };
     for (const [peer, { match, next }] of Object.entries(node.progress))
@@ -293,5 +295,15 @@ function enterRole(node: NodeState, role: Role, term: Term, atNs: number): void 
   } else {
     node.votes = [];
     if (role === 'candidate' || role === 'pre-candidate') node.leader = null;
+    countOwnVote(node);
   }
+}
+
+/** A candidate has its own vote from the start, although it records the tally only after the vote is on disk. */
+function countOwnVote(node: NodeState): void {
+  if (node.role !== 'candidate' && node.role !== 'pre-candidate') return;
+  // A server that is being removed may start an election, but its own vote does not count (dissertation §4.2.2).
+  const known = node.configuration?.configuration;
+  if (known !== undefined && known.voters.length > 0 && !isVoter(known, node.id)) return;
+  if (!node.votes.includes(node.id)) node.votes.unshift(node.id);
 }

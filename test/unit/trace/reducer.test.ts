@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Configuration } from '../../../src-main/consensus/replica.ts';
 import type { EventPayload, TraceEvent } from '../../../src-main/trace/model/events.ts';
 import { countHeld, HELD_MAX } from '../../../src-main/trace/model/held.ts';
-import { initialState, reduce } from '../../../src-main/trace/model/reducer.ts';
+import { initialState, reduce, revive } from '../../../src-main/trace/model/reducer.ts';
 import type { ClusterState, NodeState } from '../../../src-main/trace/model/state.ts';
 
 /** Folds events of one source each; the n-th happens at n ms. */
@@ -188,13 +188,25 @@ describe('the state of a node', () => {
     expect(n1(spawned, started, killed, resumed)).toMatchObject({ status: 'killed' });
   });
 
+  it('has no vote of its own as a candidate that the configuration has removed', () => {
+    const configuration = {
+      ...{ voters: ['n2', 'n3'], outgoing: [], learners: [], learnersNext: [] },
+      ...{ autoLeave: false, storage: {} },
+    };
+    const removed = { ...n1(started), configuration: { configuration, index: 4, committed: false } };
+    const state = { ...initialState([]), nodes: [{ ...removed, role: 'candidate' as const }] };
+    expect(revive(state).nodes[0]?.votes).toEqual([]);
+  });
+
   it('gives up its vote with its term, and counts votes as a candidate', () => {
     const node = n1(
       started,
       ['n1', { kind: 'term', from: 2, to: 3, reason: '' }],
       ['n1', { kind: 'role', from: 'follower', to: 'candidate', term: 3, reason: '' }],
     );
-    expect(node).toMatchObject({ term: 3, votedFor: null, role: 'candidate', leader: null, votes: [] });
+    expect(node).toMatchObject({ term: 3, votedFor: null, role: 'candidate', leader: null, votes: ['n1'] });
+    const keyframe = { ...initialState([]), nodes: [{ ...node, votes: [] }] };
+    expect(revive(keyframe).nodes[0]?.votes).toEqual(['n1']);
     const voted = n1(
       started,
       ['n1', { kind: 'term', from: 2, to: 3, reason: '' }],
