@@ -26,10 +26,17 @@ export { EVENT_KINDS } from '../trace/model/events.ts';
 export * from '../consensus/members.ts';
 export * from '../trace/model/members.ts';
 export { MAJORITIES, neededOf, quorumsIn, suffice } from '../trace/model/quorums.ts';
-export { grouped, millisecondsText, sizeText, spanText, wholeSpanText } from '../trace/model/amounts.ts';
+export {
+  grouped,
+  millisecondsDecimals,
+  millisecondsText,
+  sizeText,
+  spanText,
+  wholeSpanText,
+} from '../trace/model/amounts.ts';
 export { csvFile, csvLine } from '../trace/model/csv.ts';
 export { formatNamed } from '../trace/model/file-formats.ts';
-export { NotText, textOf } from '../trace/model/text.ts';
+export { NotText, replaceUnprintable, textOf } from '../trace/model/text.ts';
 export type * from '../checks/model/verdict.ts';
 export type { ExplainedOperation, Explanation } from '../checks/model/linearizability/explain.ts';
 export { LINEARIZABILITY, RULE_BOOK, ruleIn, rulesOf } from '../checks/model/rule-book.ts';
@@ -71,4 +78,4 @@ export type { MessageMark } from '../trace/model/message-form.ts';
 export type * from '../experiments/model/claim.ts';
 export type * from '../exercises/model/graded.ts';
 export type * from '../exercises/model/results.ts';
-export { resultRows, resultsCsv, seatsOf, sharedRuns } from '../exercises/model/result-rows.ts';
+export { distinctStudents, resultRows, resultsCsv, resultWarnings } from '../exercises/model/result-rows.ts';

@@ -4,13 +4,13 @@ import path from 'node:path';
 import type { Exercise } from '../exercises/exercise.ts';
 import { exerciseOfTrace, gradeTrace } from '../exercises/graded-trace.ts';
 import type { Graded, GradedObjective, GradedRun } from '../exercises/model/graded.ts';
-import { resultRows, resultsCsv, sharedRuns } from '../exercises/model/result-rows.ts';
+import { resultRows, resultsCsv, resultWarnings } from '../exercises/model/result-rows.ts';
 import type { Student } from '../exercises/model/results.ts';
 import { readResults } from '../exercises/results-file.ts';
 import { readText } from '../scenarios/text-file.ts';
 import { writeWhole } from '../runtime/whole-file.ts';
 import { labVersion } from '../runtime/version.ts';
-import { csvFile } from '../trace/model/csv.ts';
+import { csvFile, printableCsv } from '../trace/model/csv.ts';
 import { formatNamed } from '../trace/model/file-formats.ts';
 import { reading } from './exercise-play.ts';
 import { print, printJson, progress, UsageError } from './output.ts';
@@ -51,12 +51,12 @@ export async function gradeFiles(
     handedIn.map(({ student }) => student),
     traces,
   );
-  for (const sentence of sharedRuns(students)) progress(sentence);
+  for (const sentence of resultWarnings(students)) progress(sentence);
   const results = students.flatMap(({ seat, name, attempts }) =>
     attempts.map((attempt) => ({ seat, name, ...attempt })),
   );
   const table = csv === undefined ? '' : resultsCsv(resultRows(students), each);
-  if (csv === '-') process.stdout.write(table);
+  if (csv === '-') process.stdout.write(printableCsv(table));
   else if (csv !== undefined) {
     writeWhole(path.resolve(csv), csvFile(table));
     progress(`The table is ${csv}`);

@@ -1,11 +1,11 @@
-/** Results of a group: for each seat and exercise what came of all attempts together. Pure. */
+/** Results of a group: for each student and exercise what came of all attempts together. Pure. */
 import { csvLine, type Cell } from '../../trace/model/csv.ts';
 import type { GradedObjective, GradedRun } from './graded.ts';
 import type { ObjectiveResult, ResultRow, Student } from './results.ts';
 
 /** One after the other: the exercises in the order of the first seat that did them. */
 export function resultRows(students: readonly Student[]): ResultRow[] {
-  return seatsOf(students).flatMap((student) =>
+  return distinctStudents(students).flatMap((student) =>
     [...new Set(student.attempts.map(({ exercise }) => exercise))].map((exercise) =>
       rowOf(
         student,
@@ -15,8 +15,25 @@ export function resultRows(students: readonly Student[]): ResultRow[] {
   );
 }
 
-/** Runs that two seats hand in, in sentences. */
-export function sharedRuns(students: readonly Student[]): string[] {
+/** What a teacher should check: seat codes that several students used, and runs that several seats submitted. */
+export function resultWarnings(students: readonly Student[]): string[] {
+  return [...sharedSeats(students), ...sharedRuns(students)];
+}
+
+function sharedSeats(students: readonly Student[]): string[] {
+  const seats = new Map<string, string[]>();
+  for (const { seat, name } of distinctStudents(students))
+    seats.set(seat, [...(seats.get(seat) ?? []), name || '(no name)']);
+  return [...seats].flatMap(([seat, names]) =>
+    names.length < 2
+      ? []
+      : [
+          `${names.length} students used the seat code ${seat}: ${names.join(', ')}. They are listed separately.`,
+        ],
+  );
+}
+
+function sharedRuns(students: readonly Student[]): string[] {
   const seats = new Map<string, Set<string>>();
   for (const { seat, attempts } of students)
     for (const { runId } of attempts) seats.set(runId, (seats.get(runId) ?? new Set()).add(seat));
@@ -25,22 +42,48 @@ export function sharedRuns(students: readonly Student[]): string[] {
   );
 }
 
-/** A seat may hand in more than once. Of a run counts where it had come furthest. */
-export function seatsOf(students: readonly Student[]): Student[] {
-  const seats = new Map<string, Student>();
-  for (const student of students) {
-    const before = seats.get(student.seat);
-    const runs = new Map(before?.attempts.map((attempt) => [attempt.runId, attempt]));
-    for (const attempt of student.attempts) {
-      const known = runs.get(attempt.runId);
-      if (known === undefined || isFurther(attempt, known)) runs.set(attempt.runId, attempt);
-    }
-    const name = student.name || (before?.name ?? '');
-    // Ids of runs begin with their time.
-    const attempts = [...runs.values()].sort((a, b) => (a.runId < b.runId ? -1 : 1));
-    seats.set(student.seat, { ...student, name, attempts });
+/**
+ * Merges the files that one student submitted, and sorts the students by seat and name. A seat code alone does not identify a student:
+ * machines that were cloned from one image have the same code.
+ */
+export function distinctStudents(files: readonly Student[]): Student[] {
+  const students: Student[] = [];
+  // Named files come first, so that a file without a name can join its owner whatever the order of the files.
+  for (const file of [...files.filter(isNamed), ...files.filter((one) => !isNamed(one))]) {
+    const known = students.find((student) => isSameStudent(student, file));
+    if (known === undefined) students.push(merged(file, file));
+    else students[students.indexOf(known)] = merged(known, file);
   }
-  return [...seats.values()].sort((a, b) => (a.seat < b.seat ? -1 : 1));
+  return students.sort((a, b) => a.seat.localeCompare(b.seat, 'en') || a.name.localeCompare(b.name, 'en'));
+}
+
+function nameKey({ name }: Student): string {
+  return name.normalize().trim().toLowerCase();
+}
+
+function isNamed(student: Student): boolean {
+  return nameKey(student) !== '';
+}
+
+/** Without a name the runs decide: a student's later file contains every run of the earlier one. */
+function isSameStudent(known: Student, file: Student): boolean {
+  if (known.seat !== file.seat) return false;
+  if (isNamed(file)) return nameKey(known) === nameKey(file);
+  if (isNamed(known) && known.attempts.length === 0) return file.attempts.length === 0;
+  const runs = new Set([...known.attempts, ...file.attempts].map(({ runId }) => runId));
+  return runs.size <= Math.max(known.attempts.length, file.attempts.length);
+}
+
+/** Of a run that is in both files, keeps the attempt that got further. */
+function merged(known: Student, file: Student): Student {
+  const runs = new Map<string, GradedRun>();
+  for (const attempt of [...known.attempts, ...file.attempts]) {
+    const before = runs.get(attempt.runId);
+    if (before === undefined || isFurther(attempt, before)) runs.set(attempt.runId, attempt);
+  }
+  // Run ids begin with their time.
+  const attempts = [...runs.values()].sort((a, b) => (a.runId < b.runId ? -1 : 1));
+  return { ...file, name: file.name || known.name, attempts };
 }
 
 function rowOf({ seat, name, lab }: Student, attempts: readonly GradedRun[]): ResultRow {

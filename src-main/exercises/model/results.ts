@@ -16,7 +16,7 @@ export interface ObjectiveResult {
   readonly met: boolean;
 }
 
-/** All attempts of one seat at one exercise. */
+/** All attempts of one student at one exercise. */
 export interface ResultRow {
   readonly seat: string;
   /** What was typed, or nothing. */

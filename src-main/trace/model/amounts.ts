@@ -44,9 +44,14 @@ function inUnits(ns: number, digits: number): string {
 
 /** `0.16 ms`, `4.3 ms`, `493 ms`, `1,204 ms`. */
 export function millisecondsText(ms: number): string {
-  if (Math.round(ms * 100) < 100) return `${ms.toFixed(2)} ms`;
-  if (Math.round(ms * 10) < 1_000) return `${ms.toFixed(1)} ms`;
-  return `${grouped(ms)} ms`;
+  const decimals = millisecondsDecimals(ms);
+  return `${decimals > 0 ? ms.toFixed(decimals) : grouped(ms)} ms`;
+}
+
+/** The number of decimal places that {@link millisecondsText} shows. */
+export function millisecondsDecimals(ms: number): number {
+  if (Math.round(ms * 100) < 100) return 2;
+  return Math.round(ms * 10) < 1_000 ? 1 : 0;
 }
 
 /** `12,031`. */

@@ -1,4 +1,6 @@
 /** Comma-separated values (RFC 4180), as spreadsheets and programs read them. */
+import { replaceUnprintable } from './text.ts';
+
 export type Cell = string | number | bigint | null;
 
 /** A spreadsheet takes a text that begins like this for a formula, and a text may be anybody's. */
@@ -16,6 +18,11 @@ export const CSV_MARK = '\uFEFF';
 export function csvFile(text: string): string {
   // Programs trip over the mark, so a text that does without has none.
   return /[^\p{ASCII}]/u.test(text) ? `${CSV_MARK}${text}` : text;
+}
+
+/** For standard output, which may be a terminal: replaces control characters, and keeps the line endings. */
+export function printableCsv(text: string): string {
+  return text.split('\r\n').map(replaceUnprintable).join('\r\n');
 }
 
 function csvField(cell: Cell): string {

@@ -1,6 +1,6 @@
 /** A chart as a picture that leaves the window: under its title and its legend, on a white page. */
+import { escaped } from '../../wording/escape-markup.ts';
 import type { DrawnChart } from './chart.ts';
-import { escaped } from './svg-context.ts';
 
 export interface LegendEntry {
   readonly name: string;

@@ -2,6 +2,7 @@
  * A canvas that writes down what is drawn on it, as SVG: so one and the same chart is a picture on the screen and a drawing that prints. It
  * knows what charts use of `CanvasRenderingContext2D`, not more.
  */
+import { escaped } from '../../wording/escape-markup.ts';
 
 /** a, b, c, d, e, f as the canvas has them. */
 type Matrix = readonly [number, number, number, number, number, number];
@@ -184,7 +185,8 @@ export class SvgContext {
   measureText(text: string): { width: number } {
     return { width: this.#measure(text, this.font) };
   }
-  fillText(text: string, x: number, y: number): void {
+  /** Like a canvas, it also takes numbers: Chart.js passes tick labels as they are. */
+  fillText(text: string | number, x: number, y: number): void {
     if (text === '') return;
     const size = Number(/([\d.]+)px/.exec(this.font)?.[1] ?? 10);
     const below = (BASELINES[this.textBaseline] ?? 0) * size;
@@ -195,7 +197,7 @@ export class SvgContext {
       : `x="${short(x + this.#matrix[4])}" y="${short(y + below + this.#matrix[5])}"`;
     const look = `style="font:${escaped(this.font)}" fill="${escaped(this.fillStyle)}"`;
     this.#parts.push(
-      `<text ${place} text-anchor="${ANCHORS[this.textAlign] ?? 'start'}" ${look}${this.#faded()}${this.#clipped()}>${escaped(text)}</text>`,
+      `<text ${place} text-anchor="${ANCHORS[this.textAlign] ?? 'start'}" ${look}${this.#faded()}${this.#clipped()}>${escaped(String(text))}</text>`,
     );
   }
 
@@ -217,9 +219,4 @@ export class SvgContext {
 /** A number as short as a hundredth of a pixel allows. */
 function short(value: number): string {
   return String(Math.round(value * 100) / 100);
-}
-
-const ENTITIES: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
-export function escaped(text: string): string {
-  return String(text).replace(/[&<>"]/g, (character) => ENTITIES[character] ?? character);
 }

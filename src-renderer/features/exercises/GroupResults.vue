@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { Check } from '@lucide/vue';
 import { computed, nextTick, useTemplateRef, watch } from 'vue';
-import { seatsOf } from '../../../src-main/api/index.ts';
+import { distinctStudents, resultRows } from '../../../src-main/api/index.ts';
 import type { ResultRow } from '../../../src-main/api/index.ts';
 import { span } from '../../wording/figures.ts';
 import { useCourseStore } from './course-store.ts';
 
-/** What a group has come to: a line a seat, a column an exercise. */
+/** The results of a group: one row per student, one column per exercise. */
 const course = useCourseStore();
 const section = useTemplateRef('section');
 watch(
@@ -16,8 +16,10 @@ watch(
     section.value?.scrollIntoView({ block: 'start' });
   },
 );
-/** Who has done nothing yet stands there, too. */
-const seats = computed(() => seatsOf(course.students));
+/** Includes students who have not started any exercise. */
+const students = computed(() =>
+  distinctStudents(course.students).map((student) => ({ ...student, rows: resultRows([student]) })),
+);
 const columns = computed(() => {
   const done = [...new Set(course.rows.map(({ exercise }) => exercise))];
   const known = course.exercises.filter(({ name }) => done.includes(name));
@@ -25,7 +27,6 @@ const columns = computed(() => {
   return [...known, ...others.map((name) => ({ name, title: name }))];
 });
 const rowsOf = (exercise: string) => course.rows.filter((row) => row.exercise === exercise);
-const at = (seat: string, exercise: string) => rowsOf(exercise).find((row) => row.seat === seat);
 
 function metWords({ objectives }: ResultRow): string {
   return `${objectives.filter(({ met }) => met).length} of ${objectives.length}`;
@@ -44,7 +45,7 @@ function about({ tookMs, asked, right, hints, shown, resets, stuckMs }: ResultRo
 </script>
 
 <template>
-  <section v-if="seats.length > 0" ref="section" class="mb-4" aria-labelledby="group-results">
+  <section v-if="students.length > 0" ref="section" class="mb-4" aria-labelledby="group-results">
     <div class="mb-1.5 flex flex-wrap items-center gap-2">
       <h2 id="group-results" class="mr-auto text-title font-semibold">Results of the group</h2>
       <button type="button" class="button" @click="course.saveTable()">Save as CSV</button>
@@ -63,11 +64,14 @@ function about({ tookMs, asked, right, hints, shown, resets, stuckMs }: ResultRo
           </tr>
         </thead>
         <tbody>
-          <tr v-for="{ seat, name } in seats" :key="seat">
+          <tr v-for="({ seat, name, rows }, at) in students" :key="at">
             <td class="mono">{{ seat }}</td>
             <td>{{ name }}</td>
             <td v-for="column in columns" :key="column.name">
-              <template v-for="row in [at(seat, column.name)]" :key="row?.runId">
+              <template
+                v-for="row in [rows.find(({ exercise }) => exercise === column.name)]"
+                :key="row?.runId"
+              >
                 <span v-if="row" :title="about(row)">
                   <Check
                     v-if="row.solved"
@@ -85,7 +89,7 @@ function about({ tookMs, asked, right, hints, shown, resets, stuckMs }: ResultRo
           <tr>
             <td colspan="2" class="text-t2">Solved by</td>
             <td v-for="{ name } in columns" :key="name">
-              {{ rowsOf(name).filter(({ solved }) => solved).length }} of {{ seats.length }}
+              {{ rowsOf(name).filter(({ solved }) => solved).length }} of {{ students.length }}
             </td>
           </tr>
           <tr>

@@ -1,6 +1,6 @@
 import { defineStore } from 'pinia';
 import { computed, shallowRef } from 'vue';
-import { resultRows, resultsCsv, sharedRuns, csvFile } from '../../../src-main/api/index.ts';
+import { resultRows, resultsCsv, resultWarnings, csvFile } from '../../../src-main/api/index.ts';
 import type { CourseShown, Student } from '../../../src-main/api/index.ts';
 import { handOut } from '../../bridge/hand-out.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
@@ -17,7 +17,7 @@ export const useCourseStore = defineStore('course', () => {
 
   const exercises = computed(() => course.value?.exercises ?? []);
   const rows = computed(() => resultRows(students.value));
-  const notes = computed(() => sharedRuns(students.value));
+  const notes = computed(() => resultWarnings(students.value));
 
   function load(): Promise<boolean> {
     return tried(async () => (course.value = await bridge.call('listExercises', {})));

@@ -1,4 +1,5 @@
 /** Text into HTML. Titles and notes come from anywhere, so whatever is put into a page is text unless it was made here. */
+import { escaped } from '../../wording/escape-markup.ts';
 
 /** A piece of HTML, made by {@link html} alone. */
 export class Markup {
@@ -9,20 +10,6 @@ export class Markup {
 }
 
 type Part = string | number | Markup | null | false | readonly Part[];
-
-const ENTITIES: Record<string, string> = {
-  '&': '&amp;',
-  '<': '&lt;',
-  '>': '&gt;',
-  '"': '&quot;',
-  "'": '&#39;',
-};
-/** Unseen characters that make text read otherwise than it stands: controls, and those that turn its direction. */
-const UNSEEN = /(?![\t\n])\p{Cc}|[\u202a-\u202e\u2066-\u2069]/gu;
-
-export function escaped(text: string): string {
-  return text.replace(UNSEEN, '\ufffd').replace(/[&<>"']/g, (character) => ENTITIES[character] ?? character);
-}
 
 /** A template whose parts are escaped, attributes (always in double quotes) included; lists are joined, null and false left out. */
 export function html(strings: TemplateStringsArray, ...parts: readonly Part[]): Markup {

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { GradedRun } from '../../../src-main/exercises/model/graded.ts';
-import { resultRows, resultsCsv, sharedRuns } from '../../../src-main/exercises/model/result-rows.ts';
+import { resultRows, resultsCsv, resultWarnings } from '../../../src-main/exercises/model/result-rows.ts';
 import type { Student } from '../../../src-main/exercises/model/results.ts';
+import { printableCsv } from '../../../src-main/trace/model/csv.ts';
 import { readResults, resultsText } from '../../../src-main/exercises/results-file.ts';
 
 /** The runs are numbered in the order in which they began. */
@@ -64,8 +65,8 @@ describe('the results of a seat', () => {
     const early = student('A', attempt(1, 1));
     const late = student('A', attempt(1, 2));
     expect(resultRows([late, early])).toMatchObject([{ seat: 'A', solved: true, resets: 0 }]);
-    expect(sharedRuns([early, late])).toEqual([]);
-    expect(sharedRuns([early, student('B', attempt(1, 1))])).toEqual([
+    expect(resultWarnings([early, late])).toEqual([]);
+    expect(resultWarnings([early, student('B', attempt(1, 1))])).toEqual([
       'The run 01a29eef-0000-7000-8000-000000000001 was handed in at several seats: A, B.',
     ]);
   });
@@ -79,6 +80,47 @@ describe('the results of a seat', () => {
     ]);
     expect(resultsCsv(rows, 'objective').split('\r\n')[2]).toMatch(/^A,'=1\+1,duel,1\.0\.0,two,yes,/);
   });
+});
+
+describe('students with the same seat code', () => {
+  const named = (name: string, ...attempts: GradedRun[]): Student => ({ ...student('A', ...attempts), name });
+
+  it('each keep their own result, with a warning', () => {
+    const files = [named('Bo', attempt(2, 0)), named('Ada', attempt(1, 2))];
+    expect(resultRows(files)).toMatchObject([
+      { name: 'Ada', solved: true, resets: 0 },
+      { name: 'Bo', solved: false, resets: 0 },
+    ]);
+    expect(resultWarnings(files)).toEqual([
+      '2 students used the seat code A: Ada, Bo. They are listed separately.',
+    ]);
+  });
+
+  it('are told apart by their runs if they gave no name', () => {
+    expect(resultRows([named('', attempt(1, 2)), named('', attempt(2, 0))])).toHaveLength(2);
+    expect(resultRows([named('Ada', attempt(1, 2)), named('', attempt(2, 0))])).toHaveLength(2);
+  });
+
+  it('are one student if a later file adds the name, in any order of the files', () => {
+    const files = [
+      named('', attempt(1, 1)),
+      named('Bo', attempt(3, 0)),
+      named('Ada', attempt(1, 1), attempt(2, 2)),
+    ];
+    for (const order of [files, files.toReversed()])
+      expect(resultRows(order).map(({ name, solved }) => [name, solved])).toEqual([
+        ['Ada', true],
+        ['Bo', false],
+      ]);
+    expect(resultWarnings([named('Ada', attempt(1, 1)), named('ada ', attempt(2, 2))])).toEqual([]);
+  });
+});
+
+it('a printed table has no control characters other than its line endings', () => {
+  const rows = resultRows([{ ...student('A', attempt(1, 2)), name: 'a\u001b[2J\rb\u009b' }]);
+  const lines = printableCsv(resultsCsv(rows)).split('\r\n');
+  expect(lines).toHaveLength(3);
+  expect(lines[1]).toMatch(/^A,"a\ufffd\[2J\ufffdb\ufffd",duel,/);
 });
 
 it('a bonus is counted apart', () => {

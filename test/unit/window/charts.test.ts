@@ -207,6 +207,20 @@ describe('a chart that leaves the window', () => {
     expect(text).not.toContain('clip-path');
   });
 
+  it('replaces the characters that XML forbids, wherever they are', () => {
+    const hostile = 'bell\u0007 esc\u001b[31m \uffff \ud800 😀';
+    const pen = context();
+    pen.fillText(hostile, 1, 2);
+    const svg = vectorOf(
+      { title: hostile, legend: [{ name: hostile, colour: '#000' }], source: hostile },
+      { drawing: { width: 100, height: 50, markup: pen.markup } },
+      { ground: '#fff', ink: '#000' },
+      (text) => text.length * 6,
+    );
+    expect(svg.split('bell\ufffd esc\ufffd[31m \ufffd \ufffd 😀')).toHaveLength(6);
+    expect(svg).not.toMatch(/(?!\n)\p{Cc}/u);
+  });
+
   it('stands under its title, with its legend', () => {
     const svg = vectorOf(
       {
