@@ -1,6 +1,7 @@
 import { watch } from 'vue';
-import { leaderlessMs, RAFT_WORDS } from '../../src-main/api/index.ts';
+import { RAFT_WORDS } from '../../src-main/api/index.ts';
 import type { ElectionRow, LeaderlessRow, Nanoseconds, ProtocolWords } from '../../src-main/api/index.ts';
+import { electionHeadline, leaderlessText } from '../wording/election-times.ts';
 import { elapsed, span } from '../wording/figures.ts';
 import { useAnnouncer } from './announcer.ts';
 import { useRunStore } from './run.ts';
@@ -21,10 +22,18 @@ export function isSilenceUntold({ previousLeader, detectionMs }: ElectionRow): b
 export function electionSentence(election: ElectionRow, isFromLogs = false): string {
   if (isFromLogs && isSilenceUntold(election))
     return `${election.leader} elected in place of ${election.previousLeader}`;
-  const time = `${isFromLogs ? 'at least ' : ''}${elapsed(leaderlessMs(election) * 1e6)}`;
+  const bound = isFromLogs ? 'at least ' : '';
   return election.previousLeader === null
-    ? `${election.leader} elected in ${time}`
-    : `${election.leader} elected, ${time} without a leader`;
+    ? `${election.leader} elected in ${bound}${leaderlessText(election)}`
+    : `${election.leader} elected, ${bound}${electionHeadline(election)}`;
+}
+
+/** The banner at time `atNs`. A replay can be at a time before the new leader is elected. */
+export function electionBanner(election: ElectionRow, atNs: Nanoseconds, isFromLogs = false): string {
+  const { previousLeader, leader, electedNs } = election;
+  return previousLeader !== null && atNs < electedNs && !isFromLogs
+    ? `${previousLeader} is lost and ${leader} will take over, ${electionHeadline(election)}`
+    : electionSentence(election, isFromLogs);
 }
 
 /** `n3 can commit again after 812 ms`; while it lasts, `Nobody could ${words.toCommit} for 2.1 s`. */

@@ -11,7 +11,7 @@ import TimeChart from '../components/charts/TimeChart.vue';
 import ChoiceRow from '../components/ChoiceRow.vue';
 import CommandButton from '../components/CommandButton.vue';
 import WorkPane from '../components/WorkPane.vue';
-import { electionSum, electionTitle } from '../drawing/spans.ts';
+import { electionTitle } from '../drawing/spans.ts';
 import MomentInspector from '../features/inspector/MomentInspector.vue';
 import { useLatencyData } from '../features/latency/latency-data.ts';
 import LatencyDistribution from '../features/latency/LatencyDistribution.vue';
@@ -23,6 +23,7 @@ import { useAppearanceStore } from '../stores/appearance.ts';
 import { useCursorStore } from '../stores/cursor.ts';
 import { useRunStore } from '../stores/run.ts';
 import { useTimelineStore } from '../stores/timeline.ts';
+import { electionSum } from '../wording/election-times.ts';
 import { count } from '../wording/figures.ts';
 import { formatMoment, formatMs } from '../wording/time.ts';
 import { tellsTimes } from '../wording/told-times.ts';
@@ -73,7 +74,7 @@ const electionsTable = computed<ChartTable>(() => ({
     { name: 'detection ms' },
     { name: 'campaign ms' },
     { name: `${run.words.firstCommit} ms` },
-    { name: 'downtime ms' },
+    { name: 'clients waited ms' },
     { name: run.words.splitVotes, read: count },
     ...['leader before', run.words.candidates, `${run.words.votes} from`].map((name) => ({ name })),
   ],

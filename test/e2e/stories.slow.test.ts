@@ -30,7 +30,7 @@ inWindow('browser', 'a question', (open) => {
     await happened
       // On a busy machine a leader may be lost before the scenario kills one.
       .getByText(
-        /^n\d (?:was killed|could no longer commit) at [\d.]+ s; .* stood for election [\d.,]+ ms later\./,
+        /^n\d (?:was killed|could no longer commit) at [\d.]+ s; .* stood for election [\d.,]+ ms later \(detection\)\./,
       )
       .waitFor({ timeout: WAIT_MS });
     await happened.getByText(/n\d won term \d+ with \d votes/).waitFor();

@@ -5,11 +5,11 @@ import { capital } from '../../wording/figures.ts';
 export const SUBJECTS = [
   { value: 'operation', label: 'Operation latency' },
   { value: 'leaderless', label: 'Leaderless time' },
-  { value: 'election', label: 'Until another leader took office' },
+  { value: 'election', label: 'Detection + campaign' },
   { value: 'detection', label: 'Detection' },
   { value: 'campaign', label: 'Campaign' },
   { value: 'firstCommit', label: 'First commit' },
-  { value: 'downtime', label: 'Downtime' },
+  { value: 'downtime', label: 'Clients waited' },
 ] as const;
 export type Subject = (typeof SUBJECTS)[number]['value'];
 /** Subjects that only an election has. */

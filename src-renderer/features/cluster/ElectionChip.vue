@@ -3,12 +3,12 @@ import { computed } from 'vue';
 import RoleGlyph from '../../components/RoleGlyph.vue';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useDisplayedStore } from '../../stores/displayed.ts';
-import { electionSentence, stretchSentence } from '../../stores/elections.ts';
+import { electionBanner, stretchSentence } from '../../stores/elections.ts';
 import { useHistoryStore } from '../../stores/history.ts';
 import { replayElection } from '../../stores/replays.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { elapsed, milliseconds } from '../../wording/figures.ts';
+import { electionSum } from '../../wording/election-times.ts';
 
 /** The newest election at the cursor, and the way into it; or that no leader can commit, or could not for a while. */
 const history = useHistoryStore();
@@ -19,22 +19,11 @@ const selection = useSelectionStore();
 const election = computed(() => history.latest);
 const parts = computed(() => {
   const it = election.value;
-  if (!it) return '';
-  const commit =
-    it.firstCommitMs === null
-      ? `, ${run.words.nothingToCommit}`
-      : `, ${run.words.firstCommit} ${milliseconds(it.firstCommitMs)} later`;
-  return `${run.words.named(it.term)}: detection ${milliseconds(it.detectionMs)}, campaign ${milliseconds(it.campaignMs)}${commit}`;
+  return it ? `${run.words.named(it.term)}: ${electionSum(it, run.words)}` : '';
 });
-
-const sentence = computed(() => {
-  const it = election.value;
-  if (!it) return '';
-  const isAhead = it.previousLeader !== null && displayed.atNs < it.electedNs && !run.isFromLogs;
-  return isAhead
-    ? `${it.previousLeader} is lost, and ${it.leader} takes over after ${elapsed(it.electedNs - it.startedNs)}`
-    : electionSentence(it, run.isFromLogs);
-});
+const sentence = computed(() =>
+  election.value ? electionBanner(election.value, displayed.atNs, run.isFromLogs) : '',
+);
 
 /** A leader whose messages are held commits once somebody delivers them. */
 const whileHeld = computed(() =>

@@ -86,7 +86,11 @@ export function figuresTable(a: RunInFigures, b: RunInFigures): FiguresGroup[] {
               row('median detection', middle('detectionMs'), 'ms'),
               row('median campaign', middle('campaignMs'), 'ms'),
               row('median first commit', middle('firstCommitMs'), 'ms'),
-              row('longest downtime', ({ elections }) => most(elections.map((one) => one.downtimeMs)), 'ms'),
+              row(
+                'clients waited, longest',
+                ({ elections }) => most(elections.map((one) => one.downtimeMs)),
+                'ms',
+              ),
             ],
           },
         ]
@@ -128,7 +132,7 @@ const COSTS: readonly (readonly [name: string, of: keyof RunCosts, unit: Figures
   ['bytes a command', 'bytes', 'mean'],
   ['round trips a write', 'roundTrips', 'mean'],
   ['syncs a command', 'syncs', 'mean'],
-  ['downtime after the fault', 'downtimeMs', 'ms'],
+  ['clients waited after the fault', 'downtimeMs', 'ms'],
   ['change of leader, messages', 'changeMessages', 'count'],
   ['change of leader, bytes', 'changeBytes', 'count'],
   ['slots recovered', 'slotsRecovered', 'count'],
@@ -169,7 +173,7 @@ function electionGroups(runA: RunInFigures, runB: RunInFigures): FiguresGroup[] 
         row('detection', ({ detectionMs }) => detectionMs),
         row('campaign', ({ campaignMs }) => campaignMs),
         row('first commit', ({ firstCommitMs }) => firstCommitMs),
-        row('downtime', ({ downtimeMs }) => downtimeMs),
+        row('clients waited', ({ downtimeMs }) => downtimeMs),
       ],
     };
   });

@@ -68,7 +68,7 @@ export function toldMoments(
   if (unanswered && lastedNs >= UNANSWERED_NS_MIN) {
     told.push({
       atNs: unanswered.fromNs,
-      text: `${elapsed(lastedNs)} without an answer`,
+      text: `clients waited ${elapsed(lastedNs)}`,
       more: 'The longest time in which clients waited and none was answered',
       ...item('operation', unanswered.operation),
     });

@@ -4,14 +4,16 @@ import { hasBallots, leaderlessMs, toldCommand } from '../../../src-main/api/ind
 import type { ElectionRow } from '../../../src-main/api/index.ts';
 import FactList from '../../components/FactList.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
-import { electionEndNs, electionSum, findElection, roundParts } from '../../drawing/spans.ts';
+import { electionEndNs, findElection } from '../../drawing/spans.ts';
 import { useAsked } from '../../stores/asked.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { isSilenceUntold } from '../../stores/elections.ts';
 import { useRunClock } from '../../stores/run-clock.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
-import { formatMoment, formatMs } from '../../wording/time.ts';
+import { electionHeadline, electionParts } from '../../wording/election-times.ts';
+import { elapsed } from '../../wording/figures.ts';
+import { formatMoment } from '../../wording/time.ts';
 import BallotFill from './BallotFill.vue';
 import CauseAndEffects from './CauseAndEffects.vue';
 import PaperSections from './PaperSections.vue';
@@ -46,15 +48,15 @@ const phases = computed(() => {
   const row = election.value;
   if (!row) return [];
   const ms = [row.detectionMs, row.campaignMs, row.firstCommitMs ?? 0];
-  const rounded = roundParts(ms, leaderlessMs(row) < 30 ? 1 : 0);
+  const { detection, campaign, commit } = electionParts(row);
   const { firstCommit, nothingToCommit } = run.words;
   const never = run.isFromLogs ? 'not told' : 'never';
   const noCommit = row.firstCommitNs === null ? never : nothingToCommit;
   const total = Math.max(leaderlessMs(row), Number.EPSILON);
   const texts = [
-    isUntold.value ? 'not told' : `${rounded[0] ?? 0} ms`,
-    `${rounded[1] ?? 0} ms`,
-    row.firstCommitMs === null ? noCommit : `${rounded[2] ?? 0} ms`,
+    isUntold.value ? 'not told' : `${detection} ms`,
+    `${campaign} ms`,
+    row.firstCommitMs === null ? noCommit : `${commit} ms`,
   ];
   const from = [row.startedNs, Math.max(row.firstCandidacyNs, row.startedNs), row.electedNs];
   return ['detection', 'campaign', firstCommit].map((name, at) => ({
@@ -79,7 +81,7 @@ const facts = computed(() => {
     { name: 'elected', value: formatMoment(row.electedNs, 6) },
     {
       name: 'clients waited',
-      value: row.downtimeMs === null ? 'not measurable' : `${formatMs(row.downtimeMs)} ms`,
+      value: row.downtimeMs === null ? 'not measurable' : elapsed(row.downtimeMs * 1e6),
     },
   ];
 });
@@ -175,14 +177,14 @@ function deedTo(node: string): string | undefined {
 
 /** How the leader before was lost. */
 function lossOf(row: ElectionRow): string {
-  const { previousLeader, leader, lostNs, firstCandidacyNs, detectionMs } = row;
+  const { previousLeader, leader, lostNs, firstCandidacyNs } = row;
   const { toCommit, stood } = run.words;
   if (handedOver.value)
     return `${previousLeader ?? 'The leader'} handed over: it told ${leader} to stand for election at once.`;
   if (!previousLeader) return 'There was no leader yet.';
   if (run.isFromLogs) return lossInLogs(row);
   if (lostNs !== null && firstCandidacyNs >= lostNs)
-    return `${previousLeader} ${deedTo(previousLeader) ?? `could no longer ${toCommit}`} at ${formatMoment(lostNs, 4)}; the first node ${stood} ${formatMs(detectionMs)} ms later. ${noticing.value}`;
+    return `${previousLeader} ${deedTo(previousLeader) ?? `could no longer ${toCommit}`} at ${formatMoment(lostNs, 4)}; the first node ${stood} ${electionParts(row).detection} ms later (detection). ${noticing.value}`;
   return `${previousLeader} could still ${toCommit} until ${row.candidates.join(' and ')} ${stood} and took its quorum away.`;
 }
 
@@ -207,7 +209,7 @@ const story = computed(() => {
           {{ election.leader }} leads {{ run.words.term }} {{ run.words.number(election.term) }}
         </h3>
       </div>
-      <p v-if="!isUntold" class="mono mb-2 text-t2">{{ electionSum(election, run.words) }}</p>
+      <p v-if="!isUntold" class="mb-2">{{ electionHeadline(election) }}</p>
       <div class="mb-1.5 flex h-2 overflow-hidden rounded-sm bg-s3" aria-hidden="true">
         <span
           v-for="phase in phases"

@@ -37,7 +37,7 @@ const figures = computed(() => {
       unit: found.splitVotes > 0 ? `${count(found.splitVotes)} ${run.words.split}` : '',
     },
     { name: 'median leaderless time', ...ms(found.medianLeaderlessMs, 'leaderless') },
-    { name: 'longest downtime', ...ms(found.downtimeMaxMs, 'downtime') },
+    { name: 'clients waited, longest', ...ms(found.downtimeMaxMs, 'downtime') },
   ];
   const contests = run.words.isLed ? elections : ballots;
   if (!run.hasClients) return contests;

@@ -28,7 +28,7 @@ export function elections(data: ReportData): Markup {
       '#campaign',
       `#${words.firstCommit}`,
       '#leaderless',
-      '#downtime',
+      '#clients waited',
       `#${words.splitVotes}`,
       `${words.votes} from`,
       '',

@@ -1,7 +1,8 @@
 /** What the pointer is told about the thing under it: a title and a few facts. */
 import { RAFT_WORDS } from '../../../src-main/api/index.ts';
 import type { OperationBucket, ProtocolWords } from '../../../src-main/api/index.ts';
-import { electionSum, electionTitle, interruptionSum, interruptionTitle } from '../../drawing/spans.ts';
+import { electionTitle, interruptionTitle } from '../../drawing/spans.ts';
+import { electionSum, interruptionSum } from '../../wording/election-times.ts';
 import { ballotOutcome, ballotSentence, contestTitles } from '../../wording/ballots.ts';
 import { faultTitle, parameterLines } from '../../wording/faults.ts';
 import { counted } from '../../wording/figures.ts';

@@ -124,7 +124,10 @@ describe('figures side by side', () => {
     const a = run([election(1), election(2, { detectionMs: 150, downtimeMs: 400, previousLeader: 'n1' })]);
     const b = run([election(1, { detectionMs: 80 })]);
     expect(rows(a, b, /^Election 1/)['detection']).toMatchObject({ a: 100, b: 80 });
-    expect(rows(a, b, /^Election 2: n1 in term 2 \/ none/)['downtime']).toMatchObject({ a: 400, b: null });
+    expect(rows(a, b, /^Election 2: n1 in term 2 \/ none/)['clients waited']).toMatchObject({
+      a: 400,
+      b: null,
+    });
     expect(rows(a, b, /^Elections$/)['median detection']).toMatchObject({ a: 150, b: null });
   });
 
@@ -160,7 +163,7 @@ describe('figures side by side', () => {
     ]);
     expect(texts).toContainEqual(['messages a command', '4', '3.99']);
     expect(texts).toContainEqual(['bytes a command', '380', '380']);
-    expect(texts).toContainEqual(['downtime after the fault, ms', '189', '189']);
+    expect(texts).toContainEqual(['clients waited after the fault, ms', '189', '189']);
     expect(texts).toContainEqual(['slots recovered', '0', '2']);
     expect(Object.keys(rows(raft, paxos, /^Run$/))).not.toContain('highest term');
     expect(rows(paxos, paxos, /^Run$/)['highest round']).toMatchObject({ a: 5 });

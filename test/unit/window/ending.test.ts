@@ -37,7 +37,7 @@ describe('the key moments in words', () => {
   it('are at most five, in order of time, and who waited for a lost leader comes after its loss', () => {
     expect(texts(CRASH, UNMET)).toEqual([
       'leader n3 lost',
-      '506 ms without an answer',
+      'clients waited 506 ms',
       'next commit, n2 leads',
       'first finding: “Lease and ReadIndex” is broken',
       'not met: no finding',

@@ -15,9 +15,9 @@ import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import { readEventsOfKinds } from '../../../src-main/trace/reader/rows.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { electionFigures } from '../../../src-renderer/components/charts/series.ts';
-import { electionSum, interruptionSum } from '../../../src-renderer/drawing/spans.ts';
 import { figuresTable } from '../../../src-renderer/features/compare/figures-table.ts';
 import { electionSentence, stretchSentence } from '../../../src-renderer/stores/elections.ts';
+import { electionSum, interruptionSum } from '../../../src-renderer/wording/election-times.ts';
 import { milliseconds } from '../../../src-renderer/wording/figures.ts';
 
 let folder: string;
@@ -101,7 +101,7 @@ function agreed({ result, measured, info, elections, leaderless, figures }: Run)
   const badge = election ? electionSentence(election) : stretchSentence(stretch, info.durationNs);
   expect(badge).toContain(milliseconds(ms));
   const timeline = election ? electionSum(election) : interruptionSum(stretch);
-  expect(timeline).toMatch(new RegExp(`^${Math.round(ms).toLocaleString('en')} ms`));
+  expect(timeline.split(/ =|, /)[0]).toBe(milliseconds(ms));
   if (election) {
     const told = result.elections.find(({ term }) => term === election.term);
     expect(told?.leaderlessMs).toBeCloseTo(ms, 6);

@@ -1,7 +1,7 @@
 import { NO_BALLOTS } from '../../../src-renderer/features/timeline/picture/ballots.ts';
 import { describe, expect, it } from 'vitest';
 import { timeAxis } from '../../../src-renderer/drawing/axis.ts';
-import { electionSum, roundParts, stackSpans } from '../../../src-renderer/drawing/spans.ts';
+import { stackSpans } from '../../../src-renderer/drawing/spans.ts';
 import { firstShown, pageFrom } from '../../../src-renderer/features/timeline/log-window.ts';
 import { hitArrow, messageArrows, styleOf } from '../../../src-renderer/features/timeline/picture/arrows.ts';
 import { silentStretches } from '../../../src-renderer/features/timeline/picture/clients.ts';
@@ -11,6 +11,7 @@ import { placeMarks } from '../../../src-renderer/features/timeline/picture/lane
 import { layoutTimeline } from '../../../src-renderer/features/timeline/picture/layout.ts';
 import { logCourse, stripRects } from '../../../src-renderer/features/timeline/picture/log-strip.ts';
 import { formOf, labelOf, laneRects } from '../../../src-renderer/features/timeline/picture/segments.ts';
+import { electionSum, roundParts } from '../../../src-renderer/wording/election-times.ts';
 import { buckets, election, fault, laneMark, message, segment } from './timeline-rows.ts';
 
 const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];
@@ -225,7 +226,7 @@ describe("the clients' row", () => {
   it("tells of a silence with the election's own measure of it", () => {
     const row = election({ startedNs: 200e6, electedNs: 500e6, firstCommitNs: 510e6 });
     const [stretch] = silentStretches(buckets([5, 6, 5, 0, 0, 0, 0, 0, 0, 0, 0, 6, 5]), [row]);
-    expect(stretch).toEqual({ fromNs: 150e6, toNs: 550e6, text: 'nothing acknowledged for 506 ms' });
+    expect(stretch).toEqual({ fromNs: 150e6, toNs: 550e6, text: 'clients waited 506 ms' });
   });
 
   it('says "about" where only the buckets know', () => {

@@ -2,7 +2,8 @@
 import type { ElectionRow, OperationBucket, OperationRow } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';
 import { electionEndNs, stackSpans } from '../../../drawing/spans.ts';
-import { formatDuration, formatMs } from '../../../wording/time.ts';
+import { elapsed } from '../../../wording/figures.ts';
+import { formatDuration } from '../../../wording/time.ts';
 import type { TimelineLayout } from './layout.ts';
 
 /** A stretch without an acknowledged operation although clients were at work. */
@@ -44,7 +45,7 @@ export function silentStretches(
     const text =
       waitedMs === null
         ? `nothing acknowledged for about ${formatDuration(last.toNs - first.fromNs)}`
-        : `nothing acknowledged for ${formatMs(waitedMs)} ms`;
+        : `clients waited ${elapsed(waitedMs * 1e6)}`;
     stretches.push({ fromNs: first.fromNs, toNs: last.toNs, text });
   };
   for (const [position, bucket] of buckets.entries()) {

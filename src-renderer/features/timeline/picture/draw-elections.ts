@@ -2,13 +2,8 @@
 import type { ElectionRow } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';
 import type { Palette } from '../../../drawing/palette.ts';
-import {
-  electionEndNs,
-  electionSum,
-  electionTitle,
-  interruptionSum,
-  interruptionTitle,
-} from '../../../drawing/spans.ts';
+import { electionEndNs, electionTitle, interruptionTitle } from '../../../drawing/spans.ts';
+import { electionSum, interruptionSum } from '../../../wording/election-times.ts';
 import { APART_PX, INSET_PX, writeSpan } from './draw-spans.ts';
 import type { WrittenName } from './draw-spans.ts';
 import type { TimelineLayout } from './layout.ts';

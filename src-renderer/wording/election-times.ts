@@ -1,0 +1,67 @@
+/** The durations of an election as text. Every view uses these functions, so that all views show the same numbers. Pure. */
+import { leaderlessMs, millisecondsDecimals, RAFT_WORDS } from '../../src-main/api/index.ts';
+import type { ElectionRow, LeaderlessRow, ProtocolWords } from '../../src-main/api/index.ts';
+import { elapsed } from './figures.ts';
+import { groupThousands } from './time.ts';
+
+/** The headline number of an election, its leaderless time: `493 ms`, `59.3 s`. */
+export function leaderlessText(election: ElectionRow): string {
+  return elapsed(leaderlessMs(election) * 1e6);
+}
+
+/** `493 ms without a leader`. */
+export function electionHeadline(election: ElectionRow): string {
+  return `${leaderlessText(election)} without a leader`;
+}
+
+/** Detection, campaign and first commit in milliseconds, without the unit. They are rounded so that they add up to the leaderless time. */
+export function electionParts(election: ElectionRow): {
+  detection: string;
+  campaign: string;
+  commit: string;
+} {
+  const decimals = millisecondsDecimals(leaderlessMs(election));
+  const parts = [election.detectionMs, election.campaignMs, election.firstCommitMs ?? 0];
+  const [detection = '', campaign = '', commit = ''] = roundParts(parts, decimals).map((ms) =>
+    decimals > 0 ? ms.toFixed(decimals) : groupThousands(ms),
+  );
+  return { detection, campaign, commit };
+}
+
+/** `493 ms = 231 detect + 255 campaign, 1 split + 7 commit`. */
+export function electionSum(election: ElectionRow, words: ProtocolWords = RAFT_WORDS): string {
+  const total = leaderlessText(election);
+  const { detection, campaign, commit } = electionParts(election);
+  const unit = total.endsWith(' ms') ? '' : ' ms';
+  const split = election.splitVotes > 0 ? `, ${election.splitVotes} ${words.split}` : '';
+  const none = election.firstCommitNs === null ? `, ${words.noCommit}` : `, ${words.nothingToCommit}`;
+  const tail = election.firstCommitMs === null ? none : ` + ${commit}${unit} ${words.commitShort}`;
+  return `${total} = ${detection}${unit} detect + ${campaign}${unit} campaign${split}${tail}`;
+}
+
+/** Leaderless time that ended without an election: `812 ms, no election`. */
+export function interruptionSum(
+  { fromNs, toNs, endedBy }: LeaderlessRow,
+  words: ProtocolWords = RAFT_WORDS,
+): string {
+  const time = elapsed((toNs ?? fromNs) - fromNs);
+  return `${time}, no election${endedBy === 'quorum' ? `, ${words.nothingToCommit}` : ''}`;
+}
+
+/** Rounds parts so that their sum is the rounded sum of the parts (largest remainder). */
+export function roundParts(parts: readonly number[], decimals: number): number[] {
+  const unit = 10 ** decimals;
+  const scaled = parts.map((part) => part * unit);
+  const floors = scaled.map(Math.floor);
+  let missing =
+    Math.round(scaled.reduce((sum, part) => sum + part, 0)) - floors.reduce((sum, part) => sum + part, 0);
+  const byRemainder = scaled
+    .map((part, position) => ({ position, remainder: part - Math.floor(part) }))
+    .sort((a, b) => b.remainder - a.remainder);
+  for (const { position } of byRemainder) {
+    if (missing <= 0) break;
+    floors[position] = (floors[position] ?? 0) + 1;
+    missing -= 1;
+  }
+  return floors.map((part) => part / unit);
+}
