@@ -6,6 +6,7 @@ import { modelOf } from '../model/linearizability/models/index.ts';
 import { joined, registerByRegister } from '../model/linearizability/models/rw-register.ts';
 import type { Operation, Value } from '../model/linearizability/operation.ts';
 import { valueText } from '../model/linearizability/value-text.ts';
+import { failedWriteSeenBy, withFailedWrite } from './failed-write.ts';
 import { Malformed, Unfit, type HistoryCall } from './history-call.ts';
 import { interpret, type Interpretation, type Interpreted } from './interpret.ts';
 
@@ -43,10 +44,17 @@ export async function judgeCalls(
   if (judged.verdict !== 'not-linearizable' || judged.explanation === null) return judged;
   const doubt = await doubtOfQueue(history, judging.limits);
   if (doubt !== undefined) return { ...judged, verdict: 'unknown', reason: doubt, explanation: null };
-  const initial = await missingInitial(history, judged.telling?.operations ?? [], judging.limits);
-  return initial === undefined
+  const { explanation, telling } = judged;
+  const operations = telling?.operations ?? [];
+  const stuck = operations.find(({ id }) => id === explanation.stuckAt);
+  const failed = stuck && failedWriteSeenBy(stuck, operations, calls, asked);
+  // A failed compare-and-set is routine, so a missing initial value is the more likely cause then.
+  const mayLackInitial = failed === undefined || failed.call === 'cas';
+  const initial = mayLackInitial ? await missingInitial(history, operations, judging.limits) : undefined;
+  if (initial !== undefined) return { ...judged, explanation: withInitial(explanation, initial) };
+  return failed === undefined
     ? judged
-    : { ...judged, explanation: withInitial(judged.explanation, initial) };
+    : { ...judged, explanation: withFailedWrite(explanation, failed, judging.moment) };
 }
 
 /** Judges operations on an object that is known. */

@@ -117,7 +117,7 @@ function holdsText(model: Model, states: readonly unknown[]): string {
 }
 
 /** `read 2 (c3)`. */
-function named(operation: Operation): string {
+export function named(operation: Operation): string {
   const who = /^\d+$/.test(operation.process) ? `process ${operation.process}` : operation.process;
   return `${operationText(operation)} (${who})`;
 }

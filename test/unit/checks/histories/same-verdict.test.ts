@@ -1,5 +1,7 @@
 import { afterAll, describe, expect, it } from 'vitest';
 import type { Interpretation } from '../../../../src-main/checks/histories/interpret.ts';
+import { judgeCalls } from '../../../../src-main/checks/histories/judge-history.ts';
+import { JUDGE_LIMITS } from '../../../../src-main/checks/judge/judge.ts';
 import { readHistory } from '../../../../src-main/checks/histories/read-history.ts';
 import type { LinearizabilityVerdict } from '../../../../src-main/checks/model/verdict.ts';
 import { checkTrace } from '../../../../src-main/checks/trace/check-trace.ts';
@@ -125,6 +127,28 @@ describe('a history, and the trace that is made of it,', () => {
     const { verdict, reason } = await judged(edn('enqueue 1', 'enqueue 2', 'dequeue nil -> 2'));
     expect(verdict).toBe('unknown');
     expect(reason).toContain('name the model, queue or unordered-queue');
+  });
+
+  it.each([
+    ['write 7', 'read nil -> 7'],
+    ['write [1 7]', 'read [1 nil] -> [1 7]'],
+    ['add 7', 'read nil -> [7]'],
+    ['txn [[:w :a 7]]', 'txn [[:r :a nil]] -> [[:r :a 7]]'],
+  ])('name the failed %s whose value was read, and suggest no initial value', async (write, read) => {
+    const file = folder.write('edn', edn(write, read).replace(':ok', ':fail'));
+    expect(await judgedTwice(folder, file)).toMatchObject({
+      verdict: 'not-linearizable',
+      missingInitial: undefined,
+    });
+    const { explanation } = await judgeCalls(readHistory(file), {}, { limits: JUDGE_LIMITS, moment: String });
+    expect(explanation?.story.at(-1)).toMatch(
+      /7 \(process 0\) \[line 1\], which was answered with :fail at 2/,
+    );
+  });
+
+  it('still suggest an initial value if the failed write was on another key', async () => {
+    const history = edn('write [1 7]', 'read [2 nil] -> [2 7]').replace(':ok', ':fail');
+    expect(await judged(history)).toMatchObject({ missingInitial: '7' });
   });
 
   it('can begin with another value than nothing, and say where that is all that is missing', async () => {

@@ -1,0 +1,68 @@
+/** Explains an operation that saw the value of a write which was reported as failed. */
+import type { Explanation } from '../model/linearizability/explain.ts';
+import { registerByRegister } from '../model/linearizability/models/rw-register.ts';
+import type { Operation, Value } from '../model/linearizability/operation.ts';
+import { named } from '../model/linearizability/story.ts';
+import { valueText } from '../model/linearizability/value-text.ts';
+import { Unfit, type HistoryCall } from './history-call.ts';
+import { interpret, type Interpretation } from './interpret.ts';
+
+/**
+ * Returns the last failed write of a value that `stuck` saw and that no other operation had written by then.
+ *
+ * @param judged the operations on the same object that were judged; they include no failed write
+ */
+export function failedWriteSeenBy(
+  stuck: Operation,
+  judged: readonly Operation[],
+  calls: readonly HistoryCall[],
+  asked: Interpretation,
+): Operation | undefined {
+  const unexplained = new Set(valuesSeenBy(stuck));
+  const writesInTime = ({ key, value, result, invoked }: Operation): boolean =>
+    key === stuck.key && value !== undefined && result !== false && invoked <= (stuck.completed ?? Infinity);
+  for (const { value = null } of judged.filter(writesInTime)) unexplained.delete(value);
+  if (unexplained.size === 0) return undefined;
+  return failedOperations(calls, asked)
+    .filter(writesInTime)
+    .findLast(({ value = null }) => unexplained.has(value));
+}
+
+/** Adds the failed write to the story. */
+export function withFailedWrite(
+  explanation: Explanation,
+  write: Operation,
+  moment: (at: number) => string,
+): Explanation {
+  const when = write.completed === null ? '' : ` at ${moment(write.completed)}`;
+  const hint = `${valueText(write.value ?? null)} is the value of ${named(write)} [${write.id}], which was answered with :fail${when}. A failed operation must have no effect. If its outcome was unknown, record it as :info.`;
+  return { ...explanation, story: [...explanation.story, hint], text: `${explanation.text}\n${hint}` };
+}
+
+function valuesSeenBy({ call, result, expected, elements }: Operation): readonly Value[] {
+  if (elements !== undefined) return elements;
+  const seen = call === 'cas' ? (result === true ? expected : undefined) : result;
+  return seen === undefined || seen === null ? [] : [seen];
+}
+
+/** Returns the operations that the failed calls attempted. */
+function failedOperations(calls: readonly HistoryCall[], asked: Interpretation): readonly Operation[] {
+  const failedAt = new Map(
+    calls.flatMap((call) => (call.outcome === 'fail' ? [[call.id, call.completed]] : [])),
+  );
+  if (failedAt.size === 0) return [];
+  try {
+    const { model, operations } = interpret(
+      calls.map((call) => (failedAt.has(call.id) ? { ...call, outcome: 'unknown' } : call)),
+      asked,
+    );
+    const failed = operations
+      .filter(({ id }) => failedAt.has(id))
+      .map((operation) => ({ ...operation, completed: failedAt.get(operation.id) ?? null }));
+    return model.name === 'rw-register' ? registerByRegister(failed) : failed;
+  } catch (error) {
+    // The verdict does not depend on the arguments of failed calls, so they may be malformed.
+    if (error instanceof Unfit) return [];
+    throw error;
+  }
+}
