@@ -59,7 +59,8 @@ function interruptionWords({ protocol, leaderless }: ScenarioResult): string[] {
     .filter(({ term }) => term === null)
     .map(({ leader, atMs, ms }) => {
       const lasted = ms === null ? 'until the end' : `for ${inMs(ms)} ms, without an election`;
-      return `no leader   ${leader ?? 'nobody'} could ${wordsOf(protocol).toCommit} from ${(atMs / 1e3).toFixed(3)} s on ${lasted}`;
+      const who = leader === null ? 'no node could' : `${leader} could not`;
+      return `no leader   ${who} ${wordsOf(protocol).toCommit} from ${(atMs / 1e3).toFixed(3)} s ${lasted}`;
     });
 }
 

@@ -125,6 +125,13 @@ it('a run without a leader ends with its ballots, not with elections that it can
   expect(told).not.toMatch(/leader|detection|campaign/);
 });
 
+it('the result of a run says that a leader without a quorum could not commit', () => {
+  const leaderless = [{ atMs: 210, leader: 'n3', ms: null, endedBy: null, term: null }];
+  expect(resultInWords(duel.scenario, { ...duel.result, protocol: 'raft', leaderless })).toContain(
+    'n3 could not commit from 0.210 s until the end',
+  );
+});
+
 describe('a ballot whose proposer dies', () => {
   const event = (atNs: number, payload: object): TraceEvent =>
     ({ source: 'n1', incarnation: 1, seq: atNs, step: 0, atNs, reason: '', ...payload }) as TraceEvent;
