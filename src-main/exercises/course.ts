@@ -1,5 +1,6 @@
 /** Courses: exercises in an order. The lab has one; a teacher hands out others, each as one file. */
 import { z } from 'zod';
+import { withLimits } from '../trace/model/limit-words.ts';
 import { durationSchema } from '../scenarios/language/durations.ts';
 import { readText } from '../scenarios/text-file.ts';
 import { readYaml } from '../scenarios/yaml-file.ts';
@@ -29,7 +30,7 @@ function packRead(exercise: z.ZodType) {
     format: z.literal('quorum-lab/pack', 'a pack begins with "format: quorum-lab/pack"'),
     version: z.literal(1, 'this version of Quorum Lab reads packs of version 1'),
     title,
-    minutes: z.int('whole minutes').min(1).max(600).optional(),
+    minutes: z.int(withLimits('whole minutes')).min(1).max(600).optional(),
     showAfter: durationSchema.optional(),
     exercises: z
       .array(z.union([z.string(), exercise], 'the name of an exercise, or an exercise written out whole'))

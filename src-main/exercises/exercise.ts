@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
+import { withLimits } from '../trace/model/limit-words.ts';
 import { durationSchema } from '../scenarios/language/durations.ts';
 import { stepSchema, stepTiming } from '../scenarios/language/step.ts';
 import { PLANTED_BUGS } from '../node/planted-bugs.ts';
@@ -44,7 +45,7 @@ function fieldsRead(as: Reading) {
     group: z.string().trim().min(1).max(40).default('Exercises'),
     /** The place in the course. */
     order: z.int().min(1).max(999).default(999),
-    minutes: z.int('whole minutes').min(1).max(60),
+    minutes: z.int(withLimits('whole minutes')).min(1).max(60),
     /** The idea that it teaches, in a sentence. It tells the answers. */
     goal: line,
     /** What people take for true before. */

@@ -1,5 +1,6 @@
 /** What an objective waits for, one moment after the other: what somebody did, and what came about. */
 import { z } from 'zod';
+import { withLimits } from '../trace/model/limit-words.ts';
 import {
   conditionText,
   CONDITION_EXAMPLES,
@@ -111,7 +112,7 @@ export const momentForm = z
     for: durationSchema.optional(),
     /** After the moment before; later it does not count. */
     within: durationSchema.optional(),
-    times: z.int('a number of times').min(1).max(100).optional(),
+    times: z.int(withLimits('a number of times')).min(1).max(100).optional(),
     /** This stands from the moment before until this one. */
     while: wantedForm.optional(),
     /** A name for the node that it is about. */

@@ -1,6 +1,7 @@
 /** Reading a user's YAML file against a schema, with errors that say line and column. */
-import { isMap, isScalar, LineCounter, parseDocument } from 'yaml';
+import { isAlias, isMap, isScalar, LineCounter, parseDocument, visit, type Node } from 'yaml';
 import type { z } from 'zod';
+import { limitOf } from '../trace/model/limit-words.ts';
 import { FileError, readText } from './text-file.ts';
 import { keepTyped } from './typed.ts';
 
@@ -62,6 +63,13 @@ function check<T>(
   const place = (offset: number): string => placeAt(file, lines, offset);
   const broken = document.errors[0];
   if (broken) {
+    if (broken.code === 'RESOURCE_EXHAUSTION')
+      throw new FileError(`${place(broken.pos[0])}: the values are nested too deeply. Use fewer levels.`);
+    const fence = text.search(/^ {0,3}(```|~~~)/m);
+    if (fence >= 0 && !isInText(document, fence))
+      throw new FileError(
+        `${place(fence)}: this line of ${/^ *`/.test(text.slice(fence)) ? 'backticks' : 'tildes'} is a Markdown code fence, not YAML. Delete the fences and any text outside them.`,
+      );
     const space = text.search(/[\u00a0\u2007\u202f\u3000]/);
     const hint = space < 0 ? '' : `. The space at ${place(space)} is none to YAML: type it again`;
     throw new FileError(`${place(broken.pos[0])}: not valid YAML: ${broken.message}${hint}`);
@@ -70,6 +78,7 @@ function check<T>(
     throw new FileError(
       `${place(0)}: ${document.contents === null ? 'the file is empty' : 'this is no list of fields'}; it must begin with a line such as "format: quorum-lab/…".`,
     );
+  checkAliases(document, place);
   prepare(document);
   const result = schema.safeParse(plain(document, file));
   if (result.success) return result.data;
@@ -87,10 +96,47 @@ function check<T>(
   throw new FileError(`${place(offset)}: ${wordsOf(issue, path.join('.'))}.`);
 }
 
+/** Whether the offset is inside a block of text (`description: |`), which may contain Markdown. */
+function isInText(document: Document, offset: number): boolean {
+  let isInside = false;
+  visit(document, {
+    Scalar(_, { type, range }) {
+      if (type?.startsWith('BLOCK') && range) isInside ||= range[0] <= offset && offset < range[1];
+    },
+  });
+  return isInside;
+}
+
+/** Throws {@link FileError} for an alias that has no anchor, or that is inside the value to which it refers. */
+function checkAliases(document: Document, place: (offset: number) => string): void {
+  const anchors = new Map<string, Node>();
+  visit(document, {
+    Node(_, node, parents) {
+      if (!isAlias(node)) {
+        if (node.anchor !== undefined) anchors.set(node.anchor, node);
+        return;
+      }
+      const { source: name } = node;
+      const target = anchors.get(name);
+      if (target !== undefined && !parents.includes(target)) return;
+      const problem =
+        target === undefined
+          ? `has no anchor. Put &${name} on a value before it, or put quotes around text that starts with *`
+          : `is inside the value &${name} that it refers to, so that value would contain itself. Replace the alias with a value`;
+      throw new FileError(`${place(rangeStart(node) ?? 0)}: the alias *${name} ${problem}.`);
+    },
+  });
+}
+
 /** @param field its place in the file; empty: the whole */
 function wordsOf(issue: z.core.$ZodIssue, field: string): string {
   const there = field === '' ? '' : ` in ${field}`;
   if (issue.code === 'unrecognized_keys') return `unknown field "${issue.keys[0]}"${there}`;
+  const limit = /^Too (big|small): /.test(issue.message) ? limitOf(issue) : undefined;
+  if (limit !== undefined && 'origin' in issue) {
+    if (issue.origin === 'string') return `the length of the text ${field} must be ${limit}`;
+    return `${issue.origin === 'array' ? 'the number of items in ' : ''}${field} must be ${limit}`;
+  }
   // The library's default message names types of JavaScript.
   const [, expected, received] = /^Invalid input: expected (\w+), received (\w+)$/.exec(issue.message) ?? [];
   if (received === 'undefined') return `the field ${field} is missing`;
@@ -112,7 +158,7 @@ function isRightWithoutQuotes(
   return issue === undefined || issue.path.join() !== path.join();
 }
 
-/** Aliases may name nothing, or multiply a small file into a large one: then there is no value. */
+/** Throws {@link FileError} if aliases would multiply a small file into a large value. */
 function plain(document: Document, file: string): unknown {
   try {
     return document.toJS({ maxAliasCount: 100 });

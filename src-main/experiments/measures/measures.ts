@@ -26,11 +26,14 @@ export interface Measure {
   readonly rate?: string;
   /** A sentence for a scenario that cannot show it. */
   readonly missing: (scenario: Scenario) => string | undefined;
+  /** It has a value only under a protocol that elects a leader. */
+  readonly needsLeader?: true;
   /** Reads it as the trial goes on; without one the trial is recorded, and its trace asked by the SQL. */
   readonly gauge?: new (quorums: Quorums) => Gauge;
 }
 
-const ELECTIONS = { gauge: ElectionGauge, missing: needsLostLeader };
+const LEADER_CHANGE = { missing: needsLostLeader, needsLeader: true } as const;
+const ELECTIONS = { gauge: ElectionGauge, ...LEADER_CHANGE };
 
 const needsCommands = (scenario: Scenario): string | undefined =>
   needsSeveral(scenario) ?? needsOperations(scenario);
@@ -45,7 +48,7 @@ const ALL: readonly Measure[] = [
     id: 'downtime',
     title: 'Downtime as clients see it',
     unit: 'ms',
-    gauge: ElectionGauge,
+    ...ELECTIONS,
     missing: (scenario) => needsLostLeader(scenario) ?? needsOperations(scenario),
   },
   {
@@ -74,32 +77,39 @@ const ALL: readonly Measure[] = [
     id: 'electedBehind',
     title: 'Entries that a new leader lacked',
     unit: 'count',
-    missing: needsLostLeader,
+    ...LEADER_CHANGE,
   },
   { id: 'messagesPerHeartbeat', title: 'Messages per heartbeat', unit: 'count', missing: needsSeveral },
   { id: 'bytesPerHeartbeat', title: 'Bytes per heartbeat', unit: 'bytes', missing: needsSeveral },
   { id: 'messagesPerDecision', title: 'Messages per entry committed', unit: 'count', missing: needsSeveral },
   { id: 'bytesPerDecision', title: 'Bytes per entry committed', unit: 'bytes', missing: needsSeveral },
-  { id: 'messagesPerElection', title: 'Messages per election', unit: 'count', missing: needsLostLeader },
-  { id: 'bytesPerElection', title: 'Bytes per election', unit: 'bytes', missing: needsLostLeader },
+  { id: 'messagesPerElection', title: 'Messages per election', unit: 'count', ...LEADER_CHANGE },
+  { id: 'bytesPerElection', title: 'Bytes per election', unit: 'bytes', ...LEADER_CHANGE },
   {
     id: 'messagesPerLeaderChange',
     title: 'Messages until another one could lead',
     unit: 'count',
-    missing: needsLostLeader,
+    ...LEADER_CHANGE,
   },
   {
     id: 'bytesPerLeaderChange',
     title: 'Bytes until another one could lead',
     unit: 'bytes',
-    missing: needsLostLeader,
+    ...LEADER_CHANGE,
   },
-  { id: 'electionRoundTrips', title: 'Round trips of an election', unit: 'count', missing: needsSeveral },
+  {
+    id: 'electionRoundTrips',
+    title: 'Round trips of an election',
+    unit: 'count',
+    missing: needsSeveral,
+    needsLeader: true,
+  },
   {
     id: 'recoveryRoundTrips',
     title: 'Round trips until a new leader commits',
     unit: 'count',
     missing: needsSeveral,
+    needsLeader: true,
   },
   {
     id: 'commitRoundTrips',

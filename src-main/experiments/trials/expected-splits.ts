@@ -1,15 +1,16 @@
 /** How many votes the closed form expects to split at a point of an experiment. */
 import { z } from 'zod';
+import { withLimits } from '../../trace/model/limit-words.ts';
 import { splitShare } from '../split-votes/closed-form.ts';
 import { Filling, PLACE_ALONE } from './parameters.ts';
 
 const election = z
   .strictObject({
-    servers: z.int('a number of servers').min(1).max(99),
+    servers: z.int(withLimits('a number of servers')).min(1).max(99),
     /** How many of these are up. */
-    alive: z.int('a number of servers').min(1).max(99),
+    alive: z.int(withLimits('a number of servers')).min(1).max(99),
     /** How long a request for votes is under way, from the end of a timer. */
-    latencyMs: z.number('a number of milliseconds').gt(0),
+    latencyMs: z.number(withLimits('a number of milliseconds')).gt(0),
     /** From which timeouts are drawn. */
     timeoutMs: z
       .strictObject({ min: z.number(), max: z.number() }, 'timeouts such as { min: 150, max: 300 }')

@@ -1,5 +1,6 @@
 /** What stands in an experiment file, before its scenarios are made. */
 import { z } from 'zod';
+import { withLimits } from '../../trace/model/limit-words.ts';
 import { ENGINES } from '../../scenarios/judge.ts';
 import { MEASURES } from '../measures/measures.ts';
 import { TRIALS_MAX } from '../model/results.ts';
@@ -19,7 +20,7 @@ const trialsForm = z.union(
         atLeast: z.int().min(5, 'at least 5').max(TRIALS_MAX).default(30),
         atMost: z.int().min(5, 'at least 5').max(TRIALS_MAX),
         /** The interval of the first measure's median is no wider than this share of it, either way. */
-        medianWithin: z.number('a share such as 0.05').gt(0).lt(1),
+        medianWithin: z.number(withLimits('a share such as 0.05')).gt(0).lt(1),
       })
       .refine(({ atLeast, atMost }) => atLeast <= atMost, {
         path: ['atLeast'],
@@ -74,7 +75,7 @@ export const experimentFields = z.strictObject({
   trials: trialsForm.default(100),
   /** Trial n goes by this seed plus n - 1, at every point. */
   seed: z
-    .int('a seed is a whole number')
+    .int(withLimits('a seed is a whole number'))
     .min(0)
     .max(2 ** 48)
     .default(1),

@@ -3,6 +3,7 @@ import path from 'node:path';
 import { parse, stringify } from 'yaml';
 import type { z } from 'zod';
 import type { ProtocolId, ProtocolOptions } from '../../consensus/protocols.ts';
+import { nobodyLeads, protocolName } from '../../trace/model/protocols.ts';
 import { MEASURES } from '../measures/measures.ts';
 import { beginningOf } from '../../scenarios/beginning.ts';
 import { readScenario, scenarioSchema, shippedScenario, type Scenario } from '../../scenarios/scenario.ts';
@@ -75,7 +76,21 @@ export function pointsOf(
     const message = `nothing in the scenario says <${idle}>, so this parameter changes nothing`;
     context.addIssue({ code: 'custom', path: ['grid', idle], message });
   }
+  checkLeader(fields, points, context);
   return points;
+}
+
+/** The first measure decides whether a trial has a result. Later measures, and some points of a grid, may stay empty in a comparison of protocols. */
+function checkLeader(
+  { measures: [first = ''] }: ExperimentFields,
+  points: readonly ExperimentPoint[],
+  context: z.RefinementCtx,
+): void {
+  const [point] = points;
+  if (point === undefined || MEASURES.get(first)?.needsLeader !== true) return;
+  if (!points.every(({ protocol }) => nobodyLeads(protocol))) return;
+  const message = `the scenario cannot yield the measure ${first}: nobody leads in ${protocolName(point.protocol)}; use another measure, such as outage,`;
+  context.addIssue({ code: 'custom', path: ['measures', 0], message });
 }
 
 /** The protocol and the options that its nodes begin with. */

@@ -1,5 +1,6 @@
 /** What may be expected: here and now, in a step, or of the whole run. */
 import { z } from 'zod';
+import { withLimits } from '../../trace/model/limit-words.ts';
 import { LINEARIZABILITY, RULE_IDS } from '../../checks/model/rule-book.ts';
 import { PROTOCOL_IDS } from '../../trace/model/protocols.ts';
 import { durationSchema } from './durations.ts';
@@ -8,7 +9,7 @@ import { conditionForm } from './condition.ts';
 import { givenName, nodeName, oneTarget } from './names.ts';
 
 const names = z.array(nodeName).max(9, 'at most 9 nodes');
-const count = z.int('a number').min(0, 'not negative').max(1_000_000_000);
+const count = z.int(withLimits('a number')).min(0, 'not negative').max(1_000_000_000);
 const during = givenName;
 const only = (literal: true) => z.literal(literal, 'only true makes sense');
 
@@ -79,7 +80,9 @@ const shape = {
   writesGoOn: stretch({ atLeast: count.optional() }).optional(),
   logsIdentical: only(true).optional(),
   /** The terms of a node's entries, from the first one in its log on. */
-  log: z.strictObject({ node: oneTarget, terms: z.array(z.int('a term').min(0)).max(200) }).optional(),
+  log: z
+    .strictObject({ node: oneTarget, terms: z.array(z.int(withLimits('a term')).min(0)).max(200) })
+    .optional(),
   /** At least one of several; that the others are found too is no harm. */
   finding: z
     .union([z.literal('any'), ruleId, z.array(ruleId).min(1)], {

@@ -3,6 +3,7 @@
  * the step comes. `fault: { type: … }` takes one as the model has it, which is how runs by hand are written down.
  */
 import { z } from 'zod';
+import { withLimits } from '../../trace/model/limit-words.ts';
 import { MESSAGE_TYPES } from '../../trace/model/protocols.ts';
 import { DEATH_POINTS } from '../../trace/model/faults/death-points.ts';
 import type { Fault, LinkFault, NodeFault } from '../../trace/model/faults/fault.ts';
@@ -191,7 +192,7 @@ export const FAULT_FORMS = {
   rate: z
     .strictObject({
       ...on,
-      bytesPerSecond: z.int('bytes a second').min(100, 'at least 100 bytes a second').max(1e9),
+      bytesPerSecond: z.int(withLimits('bytes a second')).min(100, 'at least 100 bytes a second').max(1e9),
     })
     .transform(({ on, bytesPerSecond }) => onLinks(on, { type: 'rate', bytesPerSecond })),
   clog: z
@@ -243,7 +244,7 @@ export const FAULT_FORMS = {
   clockDrift: z
     .strictObject({
       node: faultTarget,
-      rate: z.number('times real time').gt(0, 'a rate of 0 is clockFreeze').max(100),
+      rate: z.number(withLimits('times real time')).gt(0, 'a rate of 0 is clockFreeze').max(100),
     })
     .transform(({ node, rate }) => onNode(node, { type: 'clock-drift', rate })),
   clockStrobe: z

@@ -1,5 +1,6 @@
 /** A random nemesis: which faults it draws, how often, and what remains at the end. */
 import { z } from 'zod';
+import { withLimits } from '../../trace/model/limit-words.ts';
 import { durationSchema } from './durations.ts';
 import { rangeForm } from './amounts.ts';
 
@@ -45,7 +46,11 @@ export const NEMESIS_WEIGHTS = {
 export type NemesisKind = keyof typeof NEMESIS_WEIGHTS;
 export const NEMESIS_KINDS = Object.keys(NEMESIS_WEIGHTS) as readonly NemesisKind[];
 
-const weight = z.number('a weight is a number').min(0, 'a weight is not negative').max(1_000).optional();
+const weight = z
+  .number(withLimits('a weight is a number'))
+  .min(0, 'a weight is not negative')
+  .max(1_000)
+  .optional();
 const weights = z.strictObject(
   Object.fromEntries(NEMESIS_KINDS.map((kind) => [kind, weight])) as Record<NemesisKind, typeof weight>,
 );
@@ -54,12 +59,12 @@ export const nemesisForm = z
   .strictObject({
     for: durationSchema,
     /** The run's seed, if absent. */
-    seed: z.int('a seed is a whole number').min(0).max(0xffffffff).optional(),
+    seed: z.int(withLimits('a seed is a whole number')).min(0).max(0xffffffff).optional(),
     /** Between two beginnings. */
     every: rangeForm.default({ min: 300, max: 1_500 }),
     lasting: rangeForm.default({ min: 300, max: 2_500 }),
     /** So many faults act at once at most. */
-    atOnce: z.int('a number of faults').min(1).max(20).default(4),
+    atOnce: z.int(withLimits('a number of faults')).min(1).max(20).default(4),
     /** Where given, nothing else is drawn. */
     weights: weights.optional(),
     /** What becomes of those outside the healthy majority when the faults are over; `healed`: nothing, everybody is well. */

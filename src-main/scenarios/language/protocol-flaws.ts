@@ -36,6 +36,8 @@ const ASKED_BY_NEMESIS: Readonly<Partial<Record<NemesisKind, OperatorInput['kind
   'lost-disk': 'change-membership',
 };
 
+const STAYS_LEARNER = ' A node whose disk was replaced has lost its promises and can never vote again.';
+
 /** Why a nemesis cannot do this to nodes of the protocol; undefined if it can. */
 export function nemesisLacks(protocol: ProtocolId, kind: NemesisKind): string | undefined {
   const asked = ASKED_BY_NEMESIS[kind];
@@ -106,7 +108,7 @@ function flawOfStep(protocol: ProtocolId, step: ScenarioStep): ProtocolFlaw | un
   const name = protocolName(protocol);
   const flaw = (field: string, why: string): ProtocolFlaw => ({
     path: [field],
-    message: `${name} has no step "${field}": ${why}`,
+    message: `${name} has no step "${field}": ${why}.${field === 'promote' ? STAYS_LEARNER : ''} Use Raft, or remove the step`,
   });
   for (const [field, kind] of Object.entries(ASKED) as [keyof typeof ASKED, OperatorInput['kind']][]) {
     const why = step[field] === undefined ? undefined : refuses?.[kind];

@@ -1,5 +1,6 @@
 /** One step of a scenario: when it begins, what it does, and for how long. */
 import { z } from 'zod';
+import { withLimits } from '../../trace/model/limit-words.ts';
 import { MESSAGE_TYPES } from '../../trace/model/protocols.ts';
 import { workloadForm } from '../../trace/model/workload.ts';
 import { durationSchema } from './durations.ts';
@@ -40,7 +41,7 @@ const waitRecord = z
       .union([z.literal('any'), nodeName], { error: 'a leader is any or a node such as n2' })
       .optional(),
     /** Acknowledged to the clients since the step began. */
-    operations: z.int('a number of operations').min(1).max(100_000_000).optional(),
+    operations: z.int(withLimits('a number of operations')).min(1).max(100_000_000).optional(),
     caughtUp: manyTargets.optional(),
     compacted: manyTargets.optional(),
   })
@@ -56,9 +57,9 @@ const releaseForm = z
     from: oneTarget.optional(),
     messages: z.array(z.enum(MESSAGE_TYPES)).min(1).optional(),
     /** How many, those that have waited longest; all if absent. */
-    count: z.int('a number of messages').min(1).max(200).optional(),
+    count: z.int(withLimits('a number of messages')).min(1).max(200).optional(),
     /** So many that have waited longer go on waiting. */
-    skip: z.int('a number of messages').min(0).max(200).optional(),
+    skip: z.int(withLimits('a number of messages')).min(0).max(200).optional(),
     /** The messages that came last instead: they overtake the others. */
     newest: z.literal(true, 'only true makes sense').optional(),
     how: z.enum(['deliver', 'drop', 'twice'], 'deliver, drop or twice').default('deliver'),
@@ -101,7 +102,7 @@ const actions = {
   /** Every clock stands still and every message waits until it is its turn. */
   stepping: z.enum(['on', 'off'], 'on or off').optional(),
   /** So many messages, the one that has waited longest in the whole cluster first. */
-  step: z.int('a number of messages').min(1).max(1_000).optional(),
+  step: z.int(withLimits('a number of messages')).min(1).max(1_000).optional(),
   copyDisk: faultTarget.optional(),
   workload: workloadForm.optional(),
   /** Every node goes by these from now on; what is left out stays. */
@@ -189,7 +190,7 @@ const block: z.ZodType<ScenarioStep[]> = z.lazy(() =>
 const blocks = {
   repeat: z
     .strictObject({
-      times: z.int('a number of times').min(1).max(10_000).optional(),
+      times: z.int(withLimits('a number of times')).min(1).max(10_000).optional(),
       for: durationSchema.optional(),
       /** From the start of one round to that of the next, if it is over by then. */
       every: rangeForm.optional(),

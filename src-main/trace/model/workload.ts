@@ -1,5 +1,6 @@
 /** What clients do by themselves, in the words of scenarios, windows and traces. */
 import { z } from 'zod';
+import { withLimits } from './limit-words.ts';
 
 // Before the first schema: zod's probe for `eval` would violate the content security policy of the window, which reads this too.
 z.config({ jitless: true });
@@ -8,7 +9,7 @@ export const WORKLOAD_FIELDS = {
   /** Each has one operation under way at most. */
   clients: z.number().int().min(0).max(256),
   /** Operations that are due a second, over all clients; absent: each client calls again when it was answered. */
-  perSecond: z.number('operations a second').min(0.1, 'one in ten seconds at least').max(100_000),
+  perSecond: z.number(withLimits('operations a second')).min(0.1, 'one in ten seconds at least').max(100_000),
   keys: z.number().int().min(1).max(1_000_000),
   valueBytes: z.number().int().min(1).max(65_536),
   /** Share of reads. */

@@ -71,7 +71,39 @@ const scenarios: [what: string, text: string, sentence: RegExp][] = [
   ],
   ['no YAML', 'a: [1\n', /bad\.yaml:2:1: not valid YAML/],
   ['nothing in it', '', /bad\.yaml:1:1: the file is empty/],
-  ['an alias of nothing', shipped.replace('nodes: 5', 'nodes: *five'), /bad\.yaml.*five/],
+  [
+    'an alias of nothing',
+    shipped.replace('nodes: 5', 'nodes: *five'),
+    /bad\.yaml:\d+:\d+: the alias \*five has no anchor/,
+  ],
+  [
+    'an alias inside its own value',
+    'a: 1\nb: &loop { c: [*loop] }',
+    /bad\.yaml:2:16: the alias \*loop is inside/,
+  ],
+  ['a Markdown fence', `\n\`\`\`yaml\n${shipped}\`\`\`\n`, /bad\.yaml:2:1: this line of backticks/],
+  ['a closing fence alone', 'a: 1\n```\n', /bad\.yaml:2:1: this line of backticks/],
+  ['bad YAML after a fence inside a text', 'a: |\n  ```\nb: [1\n', /bad\.yaml:4:1: not valid YAML/],
+  [
+    'too many repetitions',
+    shipped.replace('kill: leader', 'repeat: { times: 10001, steps: [{ say: x }] }'),
+    /a number of times \(at most 10,000\) in steps\.0\.repeat\.times/,
+  ],
+  [
+    'more repetitions than a safe integer',
+    shipped.replace('kill: leader', 'repeat: { times: 1e20, steps: [{ say: x }] }'),
+    /a number of times \(at most 10,000\)/,
+  ],
+  [
+    'too many clients',
+    shipped.replace('clients: 8', 'clients: 257'),
+    /workload\.clients must be at most 256/,
+  ],
+  [
+    'a promotion under Paxos',
+    'format: quorum-lab/scenario\nversion: 1\ntitle: T\ncluster: { nodes: 3, profile: raft-paper, protocol: paxos }\nsteps: [{ replace: n2 }, { promote: n2 }, { end: run }]',
+    /disk was replaced has lost its promises and can never vote again\. Use Raft, or remove the step/,
+  ],
 ];
 
 it.each(scenarios)('a scenario is refused for %s', (_what, text, sentence) => {

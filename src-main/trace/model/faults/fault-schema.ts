@@ -1,5 +1,6 @@
 /** The form of every fault, and what makes no sense of it in words: for what comes from outside. Nodes go without it (`fault.ts`). */
 import { z } from 'zod';
+import { withLimits } from '../limit-words.ts';
 import { DEATH_POINTS } from './death-points.ts';
 import { REGIONS } from './regions.ts';
 
@@ -91,7 +92,7 @@ const doorFaults = [
   z.strictObject({
     type: z.literal('rate'),
     ...links,
-    bytesPerSecond: z.int('bytes a second').min(100, 'at least 100 bytes a second').max(1e9),
+    bytesPerSecond: z.int(withLimits('bytes a second')).min(100, 'at least 100 bytes a second').max(1e9),
   }),
   /** Nothing passes until it ends; then everything that came, in order. */
   z.strictObject({ type: z.literal('clog'), ...links, ...messages }),
@@ -156,7 +157,7 @@ const clockFaults = [
   z.strictObject({
     type: z.literal('clock-step'),
     ...node,
-    byMs: z.number('the step is a number of milliseconds').min(-HOUR_MS).max(HOUR_MS),
+    byMs: z.number(withLimits('the step is a number of milliseconds')).min(-HOUR_MS).max(HOUR_MS),
   }),
   /** Times real time. */
   z.strictObject({

@@ -172,6 +172,15 @@ describe('an experiment', () => {
       'cannot yield the measure election: its faults leave the leader in office',
     ],
     [
+      'leaderless time under a protocol without a leader',
+      [
+        'scenario: { cluster: { nodes: 3, profile: raft-paper, protocol: basic-paxos }, steps: [{ kill: n1 }, { end: run }] }',
+        'measures: [leaderless]',
+      ],
+      '5:12',
+      'cannot yield the measure leaderless: nobody leads in Basic Paxos',
+    ],
+    [
       'downtime without clients',
       [crash.replace('clients: 2', 'clients: 0'), 'grid: { nodes: [3] }', 'measures: [downtime]'],
       '10:12',
