@@ -1,98 +1,83 @@
+CREATE TEMP TABLE candidacy AS
+SELECT source AS node, CAST(body ->> '$.term' AS INTEGER) AS term, at_ns FROM change WHERE kind = 'role' AND body ->> '$.to' = 'candidate';
+CREATE INDEX temp.candidacy_by_term ON candidacy (term);
+CREATE INDEX temp.candidacy_by_time ON candidacy (at_ns);
+
+-- Everything that ends a pre-candidacy. An exit also ends a term of office.
+CREATE TEMP TABLE ending AS
+SELECT CAST(iif(kind = 'process-exited', body ->> '$.node', source) AS TEXT) AS node, pos, at_ns, kind FROM change
+WHERE (kind = 'role' AND body ->> '$.to' <> 'pre-candidate') OR kind IN ('node-started', 'node-stopped', 'process-exited');
+CREATE INDEX temp.ending_by_node ON ending (node, pos);
+
+CREATE TEMP TABLE pre_candidacy AS
+SELECT source AS node, CAST((body ->> '$.term') + 1 AS INTEGER) AS term, at_ns,
+  (SELECT e.at_ns FROM ending e WHERE e.node = c.source AND e.pos > c.pos ORDER BY e.pos LIMIT 1) AS to_ns
+FROM change c WHERE kind = 'role' AND body ->> '$.to' = 'pre-candidate' AND body ->> '$.from' <> 'pre-candidate';
+CREATE INDEX temp.pre_candidacy_by_term ON pre_candidacy (term);
+
+-- Each acknowledgement, and how long operations were in flight from then until the next one.
+CREATE TEMP TABLE acknowledged AS
+SELECT at_ns, lead(at_ns) OVER later AS next_ns, lead(waited_ns) OVER later - waited_ns AS waited_ns
+FROM client WHERE is_acknowledged WINDOW later AS (ORDER BY pos);
+CREATE INDEX temp.acknowledged_by_time ON acknowledged (at_ns);
+
 CREATE TEMP TABLE elected AS
 WITH
-office AS (
-  SELECT e.source AS leader, e.incarnation, e.seq, e.step, e.term, e.at_ns AS elected_ns, e.source || '/' || e.incarnation || '/' || e.seq AS event, (
-    SELECT from_ns FROM ( -- the longest of the waits between the loss, the commits since, and the election
-      SELECT at_ns AS from_ns, lead(at_ns) OVER (ORDER BY at_ns) AS to_ns FROM (
-        SELECT l.at_ns FROM loss l WHERE l.pos < c.pos AND coalesce(l.back_pos, 9e15) >= c.pos
-        UNION ALL
-        SELECT x.at_ns FROM loss l JOIN late x ON x.pos = l.pos AND x.at_ns < e.at_ns WHERE l.pos < c.pos AND coalesce(l.back_pos, 9e15) >= c.pos
-        UNION ALL SELECT e.at_ns
-      )
-    ) WHERE to_ns IS NOT NULL ORDER BY to_ns - from_ns DESC, from_ns DESC LIMIT 1
-  ) AS lost_ns
-  FROM event e JOIN change c ON c.kind = 'role' AND c.at_ns = e.at_ns AND c.source = e.source AND c.body = e.body
-  WHERE e.kind = 'role' AND json_extract(e.body, '$.to') = 'leader'
-),
-candidacy AS (
-  SELECT source AS node, term, at_ns FROM event WHERE kind = 'role' AND json_extract(body, '$.to') = 'candidate'
-),
-exited AS (
-  SELECT json_extract(body, '$.node') AS node, at_ns FROM event WHERE kind = 'process-exited'
-),
-ended AS (
-  SELECT source AS node, at_ns FROM event
-  WHERE (kind = 'role' AND json_extract(body, '$.to') <> 'pre-candidate') OR kind IN ('node-started', 'node-stopped')
-  UNION ALL SELECT node, at_ns FROM exited
-),
-pre_candidacy AS (
-  SELECT source AS node, term + 1 AS term, at_ns,
-    (SELECT min(c.at_ns) FROM ended c WHERE c.node = e.source AND c.at_ns >= e.at_ns) AS to_ns
-  FROM event e
-  WHERE kind = 'role' AND json_extract(body, '$.to') = 'pre-candidate' AND json_extract(body, '$.from') <> 'pre-candidate'
-),
 half AS (
   SELECT * FROM (
-    SELECT json_extract(body, '$.configuration.voters') AS voters, json_extract(body, '$.configuration.outgoing') AS outgoing FROM event
-    WHERE kind = 'node-started' AND json_array_length(body, '$.configuration.voters') > 0
-    ORDER BY at_ns, source, incarnation, seq LIMIT 1
+    SELECT body ->> '$.configuration.voters' AS voters, body ->> '$.configuration.outgoing' AS outgoing FROM change
+    WHERE kind = 'node-started' AND json_array_length(body, '$.configuration.voters') > 0 ORDER BY pos LIMIT 1
   )
   UNION ALL SELECT nodes, '[]' FROM run
   LIMIT 1
 ),
 first_start AS (
-  SELECT source AS node, min(at_ns) AS at_ns FROM event WHERE kind = 'node-started' GROUP BY source
+  SELECT source AS node, min(at_ns) AS at_ns FROM change WHERE kind = 'node-started' GROUP BY source
 ),
-majority_up AS (
+majority_up AS MATERIALIZED (
   SELECT max(
     (SELECT at_ns FROM first_start WHERE node IN (SELECT value FROM json_each(voters))
-      ORDER BY at_ns LIMIT 1 OFFSET (SELECT coalesce(nullif((SELECT json_extract(options, '$.quorums.prepare') FROM run), 0) - 1, json_array_length(voters) / 2) FROM half)),
+     ORDER BY at_ns LIMIT 1 OFFSET (SELECT coalesce(nullif((SELECT options ->> '$.quorums.prepare' FROM run), 0) - 1, json_array_length(voters) / 2) FROM half)),
     iif(json_array_length(outgoing) = 0, 0,
       (SELECT at_ns FROM first_start WHERE node IN (SELECT value FROM json_each(outgoing))
-        ORDER BY at_ns LIMIT 1 OFFSET (SELECT json_array_length(outgoing) / 2 FROM half)))
+       ORDER BY at_ns LIMIT 1 OFFSET (SELECT json_array_length(outgoing) / 2 FROM half)))
   ) AS at_ns FROM half
 ),
-acknowledged AS (
-  SELECT at_ns, lead(at_ns) OVER (ORDER BY at_ns) AS next_ns
-  FROM event WHERE kind = 'complete' AND json_extract(body, '$.outcome') = 'ok'
+in_order AS MATERIALIZED (
+  SELECT o.*, row_number() OVER by_term AS number, lag(leader) OVER by_term AS previous_leader, lag(term, 1, 0) OVER by_term AS previous_term,
+    min(elected_ns) OVER (ORDER BY term DESC GROUPS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS replaced_ns,
+    (SELECT e.at_ns FROM ending e WHERE e.node = o.leader AND e.pos > o.pos ORDER BY e.pos LIMIT 1) AS ended_ns,
+    (SELECT iif(coalesce(l.back_pos, 9e15) < o.pos, NULL, coalesce((SELECT max(x.at_ns) FROM late x WHERE x.pos = l.pos AND x.at_ns < o.elected_ns), l.at_ns))
+     FROM loss l WHERE l.pos < o.pos ORDER BY l.pos DESC LIMIT 1) AS lost_ns
+  FROM office o WINDOW by_term AS (ORDER BY term, pos)
 ),
-in_order AS (
-  SELECT *, row_number() OVER (ORDER BY term) AS number, lag(leader) OVER (ORDER BY term) AS previous_leader,
-    lag(term, 1, 0) OVER (ORDER BY term) AS previous_term
-  FROM office
-),
-stood AS (
-  SELECT o.*, (SELECT min(c.at_ns) FROM candidacy c WHERE c.at_ns BETWEEN o.lost_ns AND o.elected_ns AND c.term <= o.term) AS after_ns,
-    min(elected_ns, coalesce(
-      (SELECT min(c.at_ns) FROM candidacy c WHERE c.term > o.previous_term AND c.term <= o.term), elected_ns
-    )) AS before_ns
+started AS MATERIALIZED (
+  SELECT o.*, min(coalesce(replaced_ns, 9e15), coalesce(ended_ns, 9e15)) AS until_ns,
+    (SELECT min(c.at_ns) FROM candidacy c WHERE c.at_ns BETWEEN o.lost_ns AND o.elected_ns AND c.term <= o.term) AS after_ns,
+    min(elected_ns, coalesce((SELECT min(+c.at_ns) FROM candidacy c WHERE c.term > o.previous_term AND c.term <= o.term), elected_ns)) AS before_ns
   FROM in_order o
 ),
-asked AS (
+asked AS MATERIALIZED (
   SELECT s.*, min(coalesce(after_ns, before_ns), coalesce((
     SELECT min(p.at_ns) FROM pre_candidacy p
     WHERE p.term > s.previous_term AND p.term <= s.term AND (p.to_ns IS NULL OR p.to_ns >= coalesce(s.after_ns, s.before_ns))
-      AND iif(s.after_ns IS NULL, p.node IN (
-        SELECT c.node FROM candidacy c WHERE c.term > s.previous_term AND c.term <= s.term
-      ), p.at_ns >= s.lost_ns)
+      AND iif(s.after_ns IS NULL, p.node IN (SELECT c.node FROM candidacy c WHERE c.term > s.previous_term AND c.term <= s.term), p.at_ns >= s.lost_ns)
   ), 9e15)) AS first_candidacy_ns
-  FROM stood s
+  FROM started s
 ),
-committed AS (
+committed AS MATERIALIZED (
   SELECT a.*, iif(previous_leader IS NULL,
     min(first_candidacy_ns, coalesce((SELECT at_ns FROM majority_up), first_candidacy_ns)),
     coalesce(lost_ns, first_candidacy_ns)
   ) AS started_ns, (
-    SELECT min(c.at_ns) FROM event c
-    WHERE c.kind = 'commit' AND c.source = a.leader AND c.incarnation = a.incarnation AND c.at_ns >= a.elected_ns
-      AND NOT EXISTS (SELECT 1 FROM event r WHERE r.kind = 'role' AND r.source = a.leader AND r.incarnation = a.incarnation
-        AND r.seq > a.seq AND r.seq < c.seq)
-      AND NOT EXISTS (SELECT 1 FROM office o WHERE o.term > a.term AND o.elected_ns <= c.at_ns)
-      AND NOT EXISTS (SELECT 1 FROM exited x WHERE x.node = a.leader AND x.at_ns BETWEEN a.elected_ns AND c.at_ns)
-  ) AS first_commit_ns, EXISTS (
-    SELECT 1 FROM event n WHERE n.kind = 'append' AND n.source = a.leader AND n.incarnation = a.incarnation AND n.step = a.step
-      AND json_extract(n.body, '$.entries') IS NOT NULL
-  ) OR EXISTS (SELECT 1 FROM awaited w WHERE w.from_ns < a.elected_ns AND w.to_ns >= a.elected_ns) AS had_to_commit
+    SELECT c.at_ns FROM event c INDEXED BY event_by_kind
+    WHERE c.kind = 'commit' AND c.at_ns BETWEEN a.elected_ns AND a.until_ns AND c.source = a.leader AND c.incarnation = a.incarnation
+      AND c.seq > a.seq AND (c.at_ns < a.until_ns OR (c.at_ns = a.left_ns AND c.seq < a.left_seq)) ORDER BY c.at_ns LIMIT 1
+  ) AS first_commit_ns, coalesce(( -- the leader began with an entry of its own
+    SELECT p.step = (SELECT step FROM event e WHERE (e.source, e.incarnation, e.seq) = (a.leader, a.incarnation, a.seq)) FROM proposal p
+    WHERE p.source = a.leader AND p.at_ns BETWEEN a.elected_ns AND a.until_ns AND p.seq > a.seq AND coalesce(p.ballot, a.term) = a.term
+    ORDER BY p.at_ns, p.seq LIMIT 1
+  ), 0) OR coalesce((SELECT writes > 0 FROM client w WHERE w.at_ns < a.elected_ns ORDER BY w.at_ns DESC, w.pos DESC LIMIT 1), 0) AS had_to_commit
   FROM asked a
 )
 SELECT number, term, leader, previous_leader, iif(previous_leader IS NULL, NULL, lost_ns) AS lost_ns, started_ns, first_candidacy_ns,
@@ -100,17 +85,12 @@ SELECT number, term, leader, previous_leader, iif(previous_leader IS NULL, NULL,
   (max(started_ns, first_candidacy_ns) - started_ns) / 1e6 AS detection_ms,
   (elected_ns - max(started_ns, first_candidacy_ns)) / 1e6 AS campaign_ms,
   iif(had_to_commit, (first_commit_ns - elected_ns) / 1e6, NULL) AS first_commit_ms,
-  CASE WHEN EXISTS (SELECT 1 FROM acknowledged a WHERE a.at_ns <= started_ns)
-    AND EXISTS (SELECT 1 FROM acknowledged a WHERE a.at_ns > coalesce(first_commit_ns, elected_ns))
-    THEN (
-      SELECT max(a.next_ns - a.at_ns) / 1e6 FROM acknowledged a
-      WHERE a.at_ns <= coalesce(first_commit_ns, elected_ns) AND a.next_ns > started_ns
-    ) END AS downtime_ms,
+  CASE WHEN (SELECT max(at_ns) FROM acknowledged) > coalesce(first_commit_ns, elected_ns) THEN (
+    SELECT max(a.waited_ns) / 1e6 FROM acknowledged a
+    WHERE a.at_ns BETWEEN (SELECT max(at_ns) FROM acknowledged WHERE at_ns <= started_ns) AND coalesce(first_commit_ns, elected_ns)
+      AND a.next_ns > started_ns
+  ) END AS downtime_ms,
   (SELECT count(DISTINCT c.term) FROM candidacy c JOIN candidacy rival ON rival.term = c.term AND rival.node <> c.node
     WHERE c.term > previous_term AND c.term < e.term) AS split_votes,
-  event, had_to_commit AND first_commit_ns IS NULL
-    AND NOT EXISTS (SELECT 1 FROM office o WHERE o.term > e.term)
-    AND NOT EXISTS (SELECT 1 FROM exited x WHERE x.node = e.leader AND x.at_ns >= e.elected_ns)
-    AND NOT EXISTS (SELECT 1 FROM event r WHERE r.kind IN ('role', 'node-stopped') AND r.source = e.leader
-      AND (r.incarnation, r.seq) > (e.incarnation, e.seq)) AS is_to_commit
+  leader || '/' || incarnation || '/' || seq AS event, had_to_commit AND first_commit_ns IS NULL AND until_ns = 9e15 AS is_to_commit
 FROM committed e ORDER BY number;

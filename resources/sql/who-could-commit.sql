@@ -1,104 +1,153 @@
 -- Temporary tables: which leader could commit after each change, and when one was lost. The other two files read them.
+-- Every lookup uses an index, so the time grows linearly with the run.
 
-CREATE TEMP TABLE change AS
-SELECT row_number() OVER (ORDER BY at_ns, source, incarnation, seq) AS pos, at_ns, source, seq, kind, body FROM event
-WHERE kind IN ('node-started', 'node-stopped', 'process-exited', 'process-paused', 'process-resumed', 'role', 'term', 'configuration',
-  'fault-started', 'fault-ended');
-
--- What is known of a node from one change to the next: whether it is up, stands still, leads, its term, its configuration.
-CREATE TEMP TABLE known AS
-WITH stopped AS ( -- by a fault: who else ends in order ends with the run
-  SELECT target.value AS node, f.pos AS from_pos,
-    coalesce((SELECT min(s.pos) FROM change s WHERE s.kind = 'node-started' AND s.source = target.value AND s.pos > f.pos), 9e15) AS to_pos
-  FROM change f, json_each(f.body, '$.targets') AS target WHERE f.kind = 'fault-started' AND json_extract(f.body, '$.type') = 'stop'
-),
-ended AS (
-  SELECT source AS node, pos, 1 AS in_order FROM change WHERE kind = 'node-stopped'
-  UNION ALL SELECT json_extract(body, '$.node'), pos, json_extract(body, '$.reason') = 'stopped' FROM change WHERE kind = 'process-exited'
-),
-said (node, what, pos, value) AS (
-  SELECT source, 'up', pos, 1 FROM change WHERE kind = 'node-started'
-  UNION ALL SELECT node, 'up', pos, 0 FROM ended e
-    WHERE NOT in_order OR EXISTS (SELECT 1 FROM stopped s WHERE s.node = e.node AND e.pos BETWEEN s.from_pos AND s.to_pos)
-  UNION ALL SELECT target.value, 'up', pos, 0 FROM change, json_each(body, '$.targets') AS target
-    WHERE kind = 'fault-started' AND json_extract(body, '$.type') IN ('kill', 'bit-rot', 'stale-disk', 'wiped-disk')
-      AND json_extract(body, '$.parameters.point') IS NULL
-  UNION ALL SELECT json_extract(body, '$.node'), 'still', pos, kind = 'process-paused' FROM change
-    WHERE kind IN ('process-paused', 'process-resumed', 'process-exited')
-  UNION ALL SELECT source, 'leads', pos, kind = 'role' AND json_extract(body, '$.to') = 'leader' FROM change
-    WHERE kind IN ('role', 'term', 'node-started')
-  UNION ALL SELECT source, 'term', pos, json_extract(body, iif(kind = 'term', '$.to', '$.term')) FROM change
-    WHERE kind IN ('role', 'term', 'node-started')
-  UNION ALL SELECT source, 'configuration', pos, json_extract(body, '$.configuration') FROM change
-    WHERE kind = 'node-started' OR (kind = 'configuration' AND json_extract(body, '$.stage') <> 'committed')
+-- The events that can change who can commit, numbered in trace order. Two lines apply only to traces from before version 6.
+CREATE TEMP TABLE change (pos INTEGER PRIMARY KEY, at_ns INTEGER, source TEXT, incarnation INTEGER, seq INTEGER, kind TEXT, body TEXT);
+INSERT INTO change (at_ns, source, incarnation, seq, kind, body)
+SELECT * FROM (
+  SELECT at_ns, source, incarnation, seq, kind, body FROM event
+  WHERE kind IN ('node-started', 'node-stopped', 'process-exited', 'process-paused', 'process-resumed', 'role', 'term', 'configuration',
+    'fault-started', 'fault-ended', 'fault-applied', 'fault-lifted', 'release')
+  UNION ALL SELECT lifted_ns, 'lab', 0, 0, 'fault-ended', json_object('fault', id) FROM fault -- older: the inferred end of a fault
+  WHERE lifted_ns IS NOT NULL AND applied_ns IS NULL
 )
-SELECT node, what, value, pos AS from_pos, lead(pos, 1, 9e15) OVER (PARTITION BY node, what ORDER BY pos) AS to_pos FROM said;
-CREATE INDEX temp.known_by_what ON known (what, node, from_pos);
+ORDER BY at_ns,
+  iif((SELECT body ->> '$.simulated' FROM event WHERE kind = 'run-started') IS NULL, 0, -- older: the lab reacted within the same nanosecond
+    CASE WHEN kind = 'node-started' THEN 2 WHEN source = 'lab' THEN 1 ELSE 0 END),
+  source, incarnation, seq;
+CREATE INDEX temp.change_by_kind ON change (kind, source, pos);
+CREATE INDEX temp.change_by_id ON change (source, incarnation, seq);
 
--- Links on which nothing passes, or not what a leader needs to commit.
+CREATE TEMP TABLE fault_change AS
+SELECT CAST(body ->> '$.fault' AS TEXT) AS fault, kind, source, pos FROM change WHERE kind IN ('fault-ended', 'fault-applied', 'fault-lifted');
+CREATE INDEX temp.fault_change_by_fault ON fault_change (fault, kind, source, pos);
+
+-- Links on which entries or replies cannot pass, from when the receiver applied the fault until it lifted the fault.
 CREATE TEMP TABLE cut AS
-SELECT link.value AS link, f.pos AS from_pos,
-  coalesce((SELECT min(e.pos) FROM change e
-    WHERE e.kind = 'fault-ended' AND json_extract(e.body, '$.fault') = json_extract(f.body, '$.fault')), 9e15) AS to_pos,
-  coalesce(json_extract(f.body, '$.parameters.messages'), '["AppendEntries","AppendEntriesReply"]') AS messages
-FROM change f, json_each(f.body, '$.targets') AS link
-WHERE f.kind = 'fault-started' AND (json_extract(f.body, '$.type') IN ('partition', 'clog', 'hold', 'half-open')
-  OR (json_extract(f.body, '$.type') IN ('loss', 'corrupt') AND json_extract(f.body, '$.parameters.share') = 1));
+WITH link AS (
+  SELECT f.pos, f.body, CAST(f.body ->> '$.fault' AS TEXT) AS fault, target.value AS link,
+    substr(target.value, instr(target.value, '>') + 1) AS receiver
+  FROM change f, json_each(f.body, '$.targets') AS target
+  WHERE f.kind = 'fault-started' AND (f.body ->> '$.type' IN ('partition', 'clog', 'hold', 'half-open')
+    OR (f.body ->> '$.type' IN ('loss', 'corrupt') AND f.body ->> '$.parameters.share' = 1))
+),
+needed (what, raft, paxos) AS (VALUES ('entries cut', 'AppendEntries', 'Accept'), ('replies cut', 'AppendEntriesReply', 'Accepted'))
+SELECT what, link,
+  iif(receiver IN (SELECT value FROM json_each(body, '$.confirmedBy')),
+    (SELECT min(pos) FROM fault_change c WHERE c.fault = l.fault AND c.kind = 'fault-applied' AND c.source = receiver), l.pos) AS from_pos,
+  coalesce((SELECT min(pos) FROM fault_change c
+    WHERE c.fault = l.fault AND (c.kind = 'fault-ended' OR (c.kind = 'fault-lifted' AND c.source = receiver))), 9e15) AS to_pos
+FROM link l, needed
+WHERE body ->> '$.parameters.messages' IS NULL
+  OR EXISTS (SELECT 1 FROM json_each(body, '$.parameters.messages') WHERE value IN (raft, paxos));
+
+-- The value of each fact from `pos` on: whether a node is up, is paused or leads, its term and configuration, and how many faults cut a link.
+CREATE TEMP TABLE known (what TEXT, subject TEXT, pos INTEGER, value, PRIMARY KEY (what, subject, pos)) WITHOUT ROWID;
+INSERT OR REPLACE INTO known
+SELECT 'stopping', source, pos, 0 FROM change WHERE kind = 'node-started'
+UNION ALL SELECT 'stopping', target.value, pos, 1 FROM change, json_each(body, '$.targets') AS target
+  WHERE kind = 'fault-started' AND body ->> '$.type' = 'stop';
+INSERT OR REPLACE INTO known
+WITH ended AS (
+  SELECT source AS node, pos, 1 AS is_graceful FROM change WHERE kind = 'node-stopped'
+  UNION ALL SELECT body ->> '$.node', pos, body ->> '$.reason' = 'stopped' FROM change WHERE kind = 'process-exited'
+),
+down AS ( -- a graceful shutdown counts only if a fault asked for it; otherwise the run is ending
+  SELECT node, pos FROM ended e WHERE NOT is_graceful
+    OR (SELECT value FROM known WHERE what = 'stopping' AND subject = e.node AND pos <= e.pos ORDER BY pos DESC LIMIT 1)
+  UNION ALL SELECT target.value, pos FROM change, json_each(body, '$.targets') AS target
+    WHERE kind = 'fault-started' AND body ->> '$.type' IN ('kill', 'bit-rot', 'stale-disk', 'wiped-disk') AND body ->> '$.parameters.point' IS NULL
+),
+cut_change AS (
+  SELECT what, link, from_pos AS pos, 1 AS step FROM cut WHERE from_pos < to_pos
+  UNION ALL SELECT what, link, to_pos, -1 FROM cut WHERE from_pos < to_pos
+)
+SELECT 'up', source, pos, 1 FROM change WHERE kind = 'node-started'
+UNION ALL SELECT 'up', node, pos, 0 FROM down
+UNION ALL SELECT 'paused', body ->> '$.node', pos, kind = 'process-paused' FROM change WHERE kind IN ('process-paused', 'process-resumed')
+UNION ALL SELECT 'paused', source, pos, 0 FROM change WHERE kind = 'node-started'
+UNION ALL SELECT 'leads', source, pos, kind = 'role' AND body ->> '$.to' = 'leader' FROM change WHERE kind IN ('role', 'term', 'node-started')
+UNION ALL SELECT 'term', source, pos, body ->> iif(kind = 'term', '$.to', '$.term') FROM change WHERE kind IN ('role', 'term', 'node-started')
+UNION ALL SELECT 'configuration', source, pos, body ->> '$.configuration' FROM change
+  WHERE kind = 'node-started' OR (kind = 'configuration' AND body ->> '$.stage' <> 'committed')
+UNION ALL SELECT 'term won', '', pos, max(body ->> '$.term') OVER (ORDER BY pos) FROM change WHERE kind = 'role' AND body ->> '$.to' = 'leader'
+UNION ALL SELECT what, link, pos, sum(step) OVER (PARTITION BY what, link ORDER BY pos) FROM cut_change;
+
+-- Each period in which a node held the role of leader.
+CREATE TEMP TABLE office AS
+SELECT o.leader, o.pos, coalesce(o.to_pos, 9e15) AS to_pos, c.incarnation, c.seq, c.at_ns AS elected_ns, c.body ->> '$.term' AS term,
+  coalesce(t.at_ns, 9e15) AS left_ns, t.seq AS left_seq
+FROM (SELECT subject AS leader, pos, value, lead(pos) OVER (PARTITION BY subject ORDER BY pos) AS to_pos FROM known WHERE what = 'leads') o
+JOIN change c ON c.pos = o.pos LEFT JOIN change t ON t.pos = o.to_pos WHERE o.value;
+CREATE INDEX temp.office_by_leader ON office (leader, elected_ns, pos);
+CREATE INDEX temp.office_by_pos ON office (pos);
 
 -- After each change, the leader that can commit, if there is one.
-CREATE TEMP TABLE able AS
-WITH office AS (
-  SELECT c.pos, l.node AS leader, t.value AS term,
-    coalesce(json_extract(s.value, '$.voters'), (SELECT nodes FROM run)) AS voters, coalesce(json_extract(s.value, '$.outgoing'), '[]') AS outgoing
-  FROM change c
-  JOIN known l ON l.what = 'leads' AND l.value AND c.pos >= l.from_pos AND c.pos < l.to_pos
-  JOIN known t ON t.what = 'term' AND t.node = l.node AND c.pos >= t.from_pos AND c.pos < t.to_pos
-  LEFT JOIN known s ON s.what = 'configuration' AND s.node = l.node AND c.pos >= s.from_pos AND c.pos < s.to_pos
-  WHERE t.value >= (SELECT max(json_extract(w.body, '$.term')) FROM change w
-    WHERE w.pos <= c.pos AND w.kind = 'role' AND json_extract(w.body, '$.to') = 'leader')
-),
-reached AS (
-  SELECT o.pos, o.leader, u.node FROM office o
-  JOIN known u ON u.what = 'up' AND u.value AND o.pos >= u.from_pos AND o.pos < u.to_pos
-  JOIN known t ON t.what = 'term' AND t.node = u.node AND o.pos >= t.from_pos AND o.pos < t.to_pos AND t.value <= o.term
-  WHERE NOT EXISTS (SELECT 1 FROM known s
-      WHERE s.what = 'still' AND s.value AND s.node = u.node AND o.pos >= s.from_pos AND o.pos < s.to_pos)
-    AND NOT EXISTS (SELECT 1 FROM cut x WHERE o.pos >= x.from_pos AND o.pos < x.to_pos AND (
-      (x.link = o.leader || '>' || u.node AND (x.messages LIKE '%"AppendEntries"%' OR x.messages LIKE '%"Accept"%'))
-      OR (x.link = u.node || '>' || o.leader AND (x.messages LIKE '%"AppendEntriesReply"%' OR x.messages LIKE '%"Accepted"%'))))
+CREATE TEMP TABLE able (pos INTEGER PRIMARY KEY, at_ns INTEGER, leader TEXT);
+INSERT INTO able SELECT pos, at_ns, NULL FROM change;
+INSERT OR REPLACE INTO able
+WITH latest AS MATERIALIZED (
+  SELECT c.pos, c.at_ns, o.leader, o.term,
+    (SELECT value FROM known WHERE what = 'configuration' AND subject = o.leader AND pos <= c.pos ORDER BY pos DESC LIMIT 1) AS configuration
+  FROM office o CROSS JOIN change c ON c.pos >= o.pos AND c.pos < o.to_pos
+  WHERE o.term >= (SELECT value FROM known WHERE what = 'term won' AND subject = '' AND pos <= c.pos ORDER BY pos DESC LIMIT 1)
+    AND (SELECT value FROM known WHERE what = 'up' AND subject = o.leader AND pos <= c.pos ORDER BY pos DESC LIMIT 1)
+    AND NOT (SELECT value FROM known WHERE what = 'paused' AND subject = o.leader AND pos <= c.pos ORDER BY pos DESC LIMIT 1)
 )
-SELECT c.pos, c.at_ns, (
-  SELECT o.leader FROM office o
-  WHERE o.pos = c.pos AND EXISTS (SELECT 1 FROM reached r WHERE r.pos = o.pos AND r.leader = o.leader AND r.node = o.leader)
-    AND NOT EXISTS (
-      SELECT 1 FROM (SELECT o.voters AS half UNION ALL SELECT o.outgoing) WHERE json_array_length(half) > 0 AND coalesce(
-        nullif((SELECT json_extract(options, '$.quorums.accept') FROM run), 0), json_array_length(half) / 2 + 1
-      ) > (
-        SELECT count(*) FROM json_each(half) AS voter JOIN reached r ON r.pos = o.pos AND r.leader = o.leader AND r.node = voter.value
-      )
-    )
-) AS leader FROM change c;
-CREATE INDEX temp.able_by_pos ON able (pos, leader);
+SELECT pos, at_ns, leader FROM latest l WHERE NOT EXISTS (
+  SELECT 1 FROM (SELECT coalesce(configuration ->> '$.voters', (SELECT nodes FROM run)) AS half UNION ALL SELECT configuration ->> '$.outgoing')
+  WHERE json_array_length(half) > 0 AND coalesce(nullif((SELECT options ->> '$.quorums.accept' FROM run), 0), json_array_length(half) / 2 + 1) > (
+    SELECT count(*) FROM json_each(half) AS v WHERE v.value = leader OR (
+      (SELECT k.value FROM known k WHERE what = 'up' AND subject = v.value AND pos <= l.pos ORDER BY pos DESC LIMIT 1)
+      AND NOT (SELECT k.value FROM known k WHERE what = 'paused' AND subject = v.value AND pos <= l.pos ORDER BY pos DESC LIMIT 1)
+      AND (SELECT k.value FROM known k WHERE what = 'term' AND subject = v.value AND pos <= l.pos ORDER BY pos DESC LIMIT 1) <= term
+      AND coalesce((SELECT k.value FROM known k WHERE what = 'entries cut' AND subject = leader || '>' || v.value AND pos <= l.pos
+        ORDER BY pos DESC LIMIT 1), 0) = 0
+      AND coalesce((SELECT k.value FROM known k WHERE what = 'replies cut' AND subject = v.value || '>' || leader AND pos <= l.pos
+        ORDER BY pos DESC LIMIT 1), 0) = 0)
+  )
+);
 
--- When a leader was lost, who it was, and when one could commit again; and what was committed meanwhile all the same.
+-- When a leader was lost, which one it was, when a leader could commit again, and when one was lost next.
 CREATE TEMP TABLE loss AS
-WITH lost AS (
-  SELECT a.pos, a.at_ns, b.leader, (SELECT min(n.pos) FROM able n WHERE n.pos > a.pos AND n.leader IS NOT NULL) AS back_pos
-  FROM able a JOIN able b ON b.pos = a.pos - 1 WHERE a.leader IS NULL AND b.leader IS NOT NULL
+WITH switch AS (
+  SELECT * FROM (SELECT *, lag(leader) OVER (ORDER BY pos) AS before FROM able) WHERE (leader IS NULL) <> (before IS NULL)
 )
-SELECT l.*, (SELECT at_ns FROM change WHERE pos = back_pos) AS back_ns FROM lost l;
-CREATE TEMP TABLE late AS
-SELECT l.pos, c.source, c.at_ns FROM loss l JOIN event c ON c.kind = 'commit' AND c.at_ns >= l.at_ns AND c.at_ns < coalesce(l.back_ns, 9e15)
-WHERE EXISTS (SELECT 1 FROM known k JOIN change f ON f.pos = k.from_pos LEFT JOIN change t ON t.pos = k.to_pos
-  WHERE k.what = 'leads' AND k.value AND k.node = c.source AND f.at_ns <= c.at_ns
-    AND (coalesce(t.at_ns, 9e15) > c.at_ns OR (t.at_ns = c.at_ns AND t.source = c.source AND t.seq > c.seq)));
+SELECT pos, at_ns, leader, back_pos, back_ns, next_ns FROM (
+  SELECT pos, at_ns, before AS leader, lead(pos) OVER later AS back_pos, lead(at_ns) OVER later AS back_ns, lead(at_ns, 2) OVER later AS next_ns
+  FROM switch WINDOW later AS (ORDER BY pos)
+) WHERE leader IS NOT NULL;
+CREATE INDEX temp.loss_by_pos ON loss (pos);
 
--- How long clients waited for writes.
-CREATE TEMP TABLE completed AS
-SELECT json_extract(body, '$.operation') AS operation, at_ns FROM event WHERE kind = 'complete';
-CREATE INDEX temp.completed_by_operation ON completed (operation, at_ns);
-CREATE TEMP TABLE awaited AS
-SELECT at_ns AS from_ns, coalesce(
-  (SELECT min(c.at_ns) FROM completed c WHERE c.operation = json_extract(body, '$.operation')), 9e15
-) AS to_ns
-FROM event WHERE kind = 'invoke' AND json_extract(body, '$.call') <> 'get';
+-- Commits after a loss, on replies that were already in flight. They count until a node is resumed, a fault ends or a message is released.
+CREATE TEMP TABLE late AS
+SELECT l.pos, c.at_ns FROM (
+  SELECT pos, at_ns, coalesce((
+    SELECT r.at_ns FROM change r NOT INDEXED WHERE r.pos > loss.pos AND r.pos < coalesce(back_pos, 9e15)
+      AND r.kind IN ('process-resumed', 'fault-lifted', 'fault-ended', 'release') ORDER BY r.pos LIMIT 1
+  ), back_ns, 9e15) AS until_ns FROM loss
+) l CROSS JOIN event c ON c.kind = 'commit' AND c.at_ns >= l.at_ns AND c.at_ns < l.until_ns
+WHERE (SELECT (c.at_ns, c.seq) < (left_ns, left_seq) FROM office WHERE leader = c.source AND elected_ns <= c.at_ns ORDER BY elected_ns DESC, pos DESC LIMIT 1);
+CREATE INDEX temp.late_by_loss ON late (pos, at_ns);
+
+-- The entries that leaders created or, in Paxos, proposed again.
+CREATE TEMP TABLE proposal AS
+SELECT source, at_ns, seq, step, body ->> '$.last' AS last, body ->> '$.ballot' AS ballot FROM event
+WHERE kind = 'accept' OR (kind = 'append' AND body ->> '$.entries' IS NOT NULL);
+CREATE INDEX temp.proposal_by_source ON proposal (source, at_ns, seq);
+
+-- After each invocation or completion: how many writes are in flight, and for how long any operation has been in flight so far.
+CREATE TEMP TABLE invoked (operation TEXT PRIMARY KEY, is_write INTEGER);
+INSERT OR IGNORE INTO invoked SELECT body ->> '$.operation', body ->> '$.call' <> 'get' FROM event WHERE kind = 'invoke';
+CREATE TEMP TABLE client AS
+WITH step AS (
+  SELECT at_ns, seq, incarnation, body ->> '$.outcome' = 'ok' AS is_acknowledged, iif(kind = 'invoke', 1, -1) * (is_write IS NOT NULL) AS step, is_write
+  FROM event LEFT JOIN invoked ON operation = body ->> '$.operation' WHERE kind IN ('invoke', 'complete')
+),
+counted AS (
+  SELECT at_ns, is_acknowledged, row_number() OVER so_far AS pos, total(step * is_write) OVER so_far AS writes,
+    iif(sum(step) OVER so_far - step > 0, at_ns - lag(at_ns) OVER so_far, 0) AS waited_ns
+  FROM step WINDOW so_far AS (ORDER BY at_ns, incarnation, seq)
+)
+SELECT pos, at_ns, is_acknowledged, writes, sum(waited_ns) OVER (ORDER BY pos) AS waited_ns FROM counted;
+CREATE INDEX temp.client_by_time ON client (at_ns, pos);

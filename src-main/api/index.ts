@@ -54,6 +54,8 @@ export { faultSchema } from '../trace/model/faults/fault-schema.ts';
 export * from '../trace/model/faults/links.ts';
 export * from '../trace/model/faults/regions.ts';
 export * from '../trace/model/faults/death-points.ts';
+export { canCommit } from '../trace/model/can-commit.ts';
+export { keepsMessages, stopsLink } from '../trace/model/faults/stopping.ts';
 export { conflictOf } from '../trace/model/faults/conflicts.ts';
 export * from '../trace/model/faults/describe-fault.ts';
 export { recordedFault } from '../trace/model/faults/recorded-fault.ts';

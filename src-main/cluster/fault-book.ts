@@ -137,8 +137,10 @@ export class FaultBook {
   }
 
   async resume(id: NodeId, cause?: EventId): Promise<void> {
-    this.#node(id).resume(cause);
+    const node = this.#node(id);
+    // Recorded first, so that nothing that the node does next falls within the pause.
     this.#endPause(id, cause);
+    node.resume(cause);
     return Promise.resolve();
   }
 
@@ -188,7 +190,12 @@ export class FaultBook {
   #begin(fault: Fault, cause: EventId | undefined, forMs: number | undefined): FaultId {
     if (!isLinkFault(fault) && (isDown(fault) || fault.type === 'pause'))
       this.#underWay.overOutside(fault.node);
-    return this.#underWay.begin(fault, cause, forMs, (id) => {
+    const concerned = isLinkFault(fault) || effectOf(fault) === undefined ? nodesOf([fault]) : [];
+    const running = this.#nodes.present.filter(
+      ({ id, alive, paused }) => concerned.includes(id) && alive && !paused,
+    );
+    const confirmedBy = running.map(({ id }) => id);
+    return this.#underWay.begin(fault, confirmedBy, cause, forMs, (id) => {
       this.end(id).catch((error: unknown) => this.#couldNotEnd(id, error));
     });
   }

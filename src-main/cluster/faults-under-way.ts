@@ -48,15 +48,19 @@ export class FaultsUnderWay {
     );
   }
 
-  /** `timeIsUp` is called after `forMs`, if that is said and the fault is not over before. */
+  /**
+   * @param confirmedBy the nodes at which the fault starts only when they have received it
+   * @param timeIsUp called after `forMs`, if that is given and the fault has not ended before
+   */
   begin(
     fault: Fault,
+    confirmedBy: readonly NodeId[],
     cause: EventId | undefined,
     forMs: number | undefined,
     timeIsUp: (id: FaultId) => void,
   ): FaultId {
     const id = this.#newId();
-    this.#record(startOf(id, fault, forMs), cause);
+    this.#record({ ...startOf(id, fault, forMs), confirmedBy }, cause);
     const begun: FaultUnderWay = { id, fault };
     if (forMs !== undefined) begun.timer = setTimeout(() => timeIsUp(id), forMs);
     this.#faults.set(id, begun);
@@ -72,7 +76,7 @@ export class FaultsUnderWay {
   beginOutside(node: NodeId, type: string, parameters: object): void {
     const id = this.#newId();
     this.#outside.set(node, id);
-    this.#record({ kind: 'fault-started', fault: id, type, targets: [node], parameters });
+    this.#record({ kind: 'fault-started', fault: id, type, targets: [node], parameters, confirmedBy: [] });
   }
 
   overOutside(node: NodeId, cause?: EventId): void {

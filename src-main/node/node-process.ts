@@ -13,6 +13,7 @@ import { ArmedPoints } from './faults/armed-points.ts';
 import { DEATH_PLACES } from './faults/death-places.ts';
 import { Doors } from './faults/doors.ts';
 import { DueTimes } from './faults/due-times.ts';
+import { FaultRecords } from './faults/fault-records.ts';
 import { SlowDisk } from './faults/slow-disk.ts';
 import { Stalls } from './faults/stalls.ts';
 import { WireFaults } from './faults/wire-faults.ts';
@@ -41,6 +42,7 @@ export class NodeProcess {
   readonly #dueTimes: DueTimes;
   readonly #doors: Doors;
   readonly #wireFaults: WireFaults;
+  readonly #faultRecords = new FaultRecords();
   readonly #stalls = new Stalls();
   readonly #hash: ChainHash | undefined;
 
@@ -106,7 +108,7 @@ export class NodeProcess {
     const self = { runId, secret, id, incarnation };
     this.#network = new TcpNetwork({ self, members, clients: [loadName], recorder: this.#recorder });
     this.#wireFaults = new WireFaults(id, this.#network, world);
-    this.setFaults(start.faults ?? []);
+    this.#applyFaults(start.faults ?? []);
     const { applied } = this.#machine;
     const { storageId } = this.#log;
     const protocolBug = bugOfProtocol(running, bug);
@@ -133,6 +135,7 @@ export class NodeProcess {
     });
     this.#hash = hashAt(replica, start.hashAt);
     this.#recorder.record(nodeStarted(process.pid, replica, this.#log.durable(), applied, storageId), 0);
+    this.#recordFaults(start.faults ?? []);
   }
 
   /**
@@ -157,6 +160,17 @@ export class NodeProcess {
 
   /** Replaces the faults that act on this node and its inbound links; they act when it returns. */
   setFaults(faults: readonly ActingFault[]): void {
+    // Recorded first, because lifting a fault delivers the messages that it held.
+    this.#recordFaults(faults);
+    this.#applyFaults(faults);
+    this.#recorder.flush();
+  }
+
+  #recordFaults(faults: readonly ActingFault[]): void {
+    for (const payload of this.#faultRecords.changeTo(faults)) this.#recorder.record(payload, 0);
+  }
+
+  #applyFaults(faults: readonly ActingFault[]): void {
     this.#points.set(faults);
     this.#diskFaults.set(faults);
     this.#disk.set(faults);

@@ -17,8 +17,6 @@ export interface Outcome {
   readonly faults: readonly FaultRow[];
   /** Faults by the names that steps gave them. */
   readonly named: Readonly<Record<string, readonly FaultId[]>>;
-  /** The moment at which nodes were told to end a named fault, by fault. */
-  readonly mending: ReadonlyMap<FaultId, Nanoseconds>;
   /** What the disks held when all was over. */
   readonly audit: Audited;
   /** Acknowledged writes; null where nobody can say. */
@@ -170,11 +168,14 @@ function within(
 }
 
 /** When faults of that name acted. */
-function stretchesOf(name: string, { faults, named, mending, durationNs }: Outcome): Stretch[] {
+function stretchesOf(name: string, { faults, named, durationNs }: Outcome): Stretch[] {
   const ids = named[name] ?? [];
   return faults
     .filter(({ id }) => ids.includes(id))
-    .map(({ id, fromNs, toNs }) => ({ fromNs, toNs: mending.get(id) ?? toNs ?? durationNs }));
+    .map(({ fromNs, toNs, appliedNs, liftedNs }) => ({
+      fromNs: appliedNs ?? fromNs,
+      toNs: liftedNs ?? toNs ?? durationNs,
+    }));
 }
 
 function isIn(stretches: readonly Stretch[], atNs: Nanoseconds): boolean {

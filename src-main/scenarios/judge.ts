@@ -14,7 +14,6 @@ import { leaderlessMs } from '../trace/model/leaderless-stretches.ts';
 import type { LeaderlessRow, NewFinding } from '../trace/model/rows.ts';
 import { meet, type Outcome } from './expectations.ts';
 import { isExpectedUnder, isOfTheWhole, type Expectation } from './language/expectation.ts';
-import { mendingTimes } from './mending.ts';
 import type { MetExpectation } from './performing/met.ts';
 import { unjudged } from './performing/unjudged.ts';
 import type { Scenario } from './scenario.ts';
@@ -118,11 +117,6 @@ export async function judgeScenario(
       const findings = [...verdict.findings, ...ofDisks];
       await writeFindings(judged.traceFile, runId, judged.verdict ? ofDisks : findings, reaper);
       const { named } = judged;
-      const namedIds = new Set(Object.values(named).flat());
-      const mending = await mendingTimes(
-        reader,
-        faults.filter(({ id }) => namedIds.has(id)),
-      );
       const doubts = verdict.rules.flatMap(({ rule, verdict, reason }) =>
         verdict === 'unknown' ? [`${rule} is unknown: ${reason ?? 'not everything could be seen'}`] : [],
       );
@@ -133,7 +127,6 @@ export async function judgeScenario(
         ballots: totals.ballots ?? [],
         faults,
         named,
-        mending,
         audit: audited,
         lost,
         findings,

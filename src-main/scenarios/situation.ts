@@ -2,6 +2,7 @@
 import type { NodeId } from '../consensus/replica.ts';
 import type { EventKind, FaultId, TraceEvent } from '../trace/model/events.ts';
 import { cutsBetweenGroups, endsOf, linkName } from '../trace/model/faults/links.ts';
+import { stopsMessages } from '../trace/model/faults/stopping.ts';
 
 /** The kinds of events that tell of it. */
 export const STANDING_KINDS = [
@@ -16,12 +17,10 @@ export const STANDING_KINDS = [
 
 type Hold = Extract<TraceEvent, { kind: 'hold' }>;
 
-/** While one of these acts, nobody can hand the leadership over. */
-const STOPPING: ReadonlySet<string> = new Set(['hold', 'clog', 'half-open', 'clock-freeze']);
-
-/** Between groups it parts nobody from a leader with a majority; a bridge or a ring may. */
-function keepsFromTransfer({ type, targets }: Extract<TraceEvent, { kind: 'fault-started' }>): boolean {
-  if (type !== 'partition') return STOPPING.has(type);
+/** Whether the fault can block a leadership transfer. A partition into groups leaves a majority's leader connected to its group; a bridge or a ring may not. */
+function keepsFromTransfer(fault: Extract<TraceEvent, { kind: 'fault-started' }>): boolean {
+  const { type, targets } = fault;
+  if (type !== 'partition') return type === 'clock-freeze' || stopsMessages(fault);
   const nodes = targets.flatMap((link) => Object.values(endsOf(link)) as NodeId[]);
   return groupsOf(targets, [...new Set(nodes)]) === undefined;
 }

@@ -115,6 +115,10 @@ export const TABLE_WORDS: Readonly<Record<string, TableWords>> = {
       from_ns: '',
       to_ns: '',
       event: 'with which it began',
+      applied_ns:
+        'the first `fault-applied`; null if no node recorded one, and the fault then acted from `from_ns`',
+      lifted_ns:
+        'the first `fault-lifted`; null if no node recorded one, and the fault then acted until `to_ns`. For faults on links in traces from before version 6 it is inferred: the time at which the fault expired or its end was requested',
     },
   },
   election: {
@@ -138,7 +142,7 @@ export const TABLE_WORDS: Readonly<Record<string, TableWords>> = {
       first_commit_ms:
         'from there to the first commit; null where there was nothing to commit when it took office: leaderless time ends with the election then',
       downtime_ms:
-        'the longest stretch between two neighbouring acknowledgements (`complete` with `ok`) of any clients that overlaps the time from start to first commit, else to office; null without an acknowledged operation on both sides',
+        'the longest wait between two consecutive acknowledgements (`complete` with `ok`) of any clients, counting only time in which an operation was in flight. The interval between the two must overlap the time from start to first commit, or to office if there is no commit. Null without an acknowledged operation on both sides',
       split_votes: 'terms since the leader before in which two or more were candidates and nobody won',
       candidates: 'who stood since the leader before, up to the moment of taking office',
       voters: 'who granted the leader their vote, itself included; promises to a pre-candidate are none',

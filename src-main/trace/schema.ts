@@ -3,7 +3,7 @@ import type { SqliteDatabase } from './sqlite.ts';
 
 /** `QLab` in ASCII: stands in the file's header, so that a trace is known for one without opening its tables. */
 export const APPLICATION_ID = 0x514c6162;
-export const SCHEMA_VERSION = 5;
+export const SCHEMA_VERSION = 6;
 
 /** Statement by statement; a trace whose tables differ from these is refused by the reader. */
 export const STATEMENTS: readonly string[] = [
@@ -110,7 +110,9 @@ export const STATEMENTS: readonly string[] = [
     parameters TEXT,
     from_ns INTEGER,
     to_ns INTEGER,
-    event TEXT
+    event TEXT,
+    applied_ns INTEGER,
+    lifted_ns INTEGER
   )`,
   `CREATE TABLE election (
     number INTEGER PRIMARY KEY,

@@ -1,4 +1,4 @@
-import { allLinks, DOWN_TYPES } from '../../src-main/api/index.ts';
+import { allLinks, DOWN_TYPES, keepsMessages } from '../../src-main/api/index.ts';
 import type { ActiveFault, Command, FaultRow, Nanoseconds, NodeState } from '../../src-main/api/index.ts';
 import { targetWords } from './targets.ts';
 
@@ -23,10 +23,10 @@ export function isFrozen(
   faults: readonly Pick<ActiveFault, 'type' | 'targets' | 'parameters'>[],
 ): boolean {
   const up = nodes.flatMap(({ id, status }) => (status === 'running' ? [id] : []));
-  const targetsOf = (types: readonly string[]) =>
-    new Set(faults.flatMap(({ type, targets }) => (types.includes(type) ? targets : [])));
-  const frozen = targetsOf(['clock-freeze']);
-  const stopped = targetsOf(['hold', 'clog', 'half-open']);
+  const targetsOf = (isOfType: (type: string) => boolean) =>
+    new Set(faults.flatMap(({ type, targets }) => (isOfType(type) ? targets : [])));
+  const frozen = targetsOf((type) => type === 'clock-freeze');
+  const stopped = targetsOf(keepsMessages);
   return (
     up.length > 0 &&
     up.every((id) => frozen.has(id)) &&

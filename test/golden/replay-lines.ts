@@ -124,6 +124,8 @@ class Replay {
         return [true, `${source} holds ${event.type} from ${event.from}`];
       case 'release':
         return [true, `${source} releases a held message: ${event.how}`];
+      case 'fault-applied':
+      case 'fault-lifted':
       case 'timer-armed':
       case 'arrive':
       case 'persist-begun':

@@ -145,7 +145,7 @@ export class SimulatedCluster implements StagedCluster {
   }
 
   get nowNs(): Nanoseconds {
-    return this.#simulation.timeline.nowNs;
+    return this.#simulation.journal.recordedNs;
   }
 
   /** Over the content of every event so far, in order. */

@@ -62,7 +62,9 @@ export class ElectionGauge implements Gauge {
       return { leaderless, ...partsOf(row), ...this.#contested(rows[at - 1]?.term ?? 0, row.term) };
     if (toNs !== null) return { ...NOTHING, leaderless };
     const contested = this.#contested(rows.at(-1)?.term ?? 0, Infinity);
-    return { ...NOTHING, leaderless, election: lasted, downtime: lasted, ...contested };
+    const waitedMs = this.#detector.waitedMs(endNs);
+    const downtime = waitedMs > 0 ? { atLeast: waitedMs } : null;
+    return { ...NOTHING, leaderless, election: lasted, downtime, ...contested };
   }
 
   /** Terms between these two that nobody won. */

@@ -6,7 +6,8 @@ export const MEANINGS = {
   campaign: 'from there until a leader took office',
   firstCommit:
     "from the new leader's taking office until its commit index first rose, if there was anything to commit",
-  downtime: 'the longest stretch around the election in which no client had an operation acknowledged',
+  downtime:
+    'the longest wait between two acknowledgements around the election, counting only time in which an operation was in flight',
   outage:
     'from the loss until an operation that was begun after it was acknowledged; where nobody leads, from the last fault on',
   splitVotes:

@@ -1,7 +1,7 @@
 /** Puts the content of one event into a hash. Events that come with every message are spelled out; the rest goes field by field. */
 import type { AppendEntriesReplyBody } from '../../consensus/raft/messages.ts';
 import type { RecordedEntries } from '../../node/host/recorded-body.ts';
-import type { EventHead, EventPayload } from '../../trace/model/events.ts';
+import type { EventHead, EventPayload, Nanoseconds } from '../../trace/model/events.ts';
 import type { ContentHash } from './content-hash.ts';
 
 interface RecordedAppendEntries {
@@ -14,13 +14,14 @@ interface RecordedAppendEntries {
 
 export function hashEvent(
   hash: ContentHash,
-  { source, incarnation, seq, atNs, step, cause }: EventHead,
+  { source, incarnation, seq, step, cause }: EventHead,
   payload: EventPayload,
+  virtualNs: Nanoseconds,
 ): void {
   hash.text(source);
   hash.word(incarnation);
   hash.word(seq);
-  hash.number(atNs);
+  hash.number(virtualNs);
   hash.word(step);
   if (cause !== undefined) hash.text(cause);
   hash.text(payload.kind);

@@ -19,7 +19,12 @@ export function joined(take: (event: TraceEvent) => void): JournalListener {
   return (payload, head) => take({ ...head, ...payload });
 }
 
-/** Everything that a run records, from all sources, in the order in which it happens. */
+/**
+ * Everything that a run records, from all sources, in the order in which it happens.
+ *
+ * Many events happen at one virtual time, but a trace is sorted by timestamp and then by source. So an event is stamped at least one nanosecond
+ * after the previous event of another source, and the trace keeps the journal's order. The stamps do not affect the run or its hash.
+ */
 export class Journal {
   readonly #timeline: Timeline;
   readonly #listener: JournalListener;
@@ -27,6 +32,8 @@ export class Journal {
   /** Messages that reached a replica. */
   delivered = 0;
   events = 0;
+  #lastSource: SourceId | undefined;
+  #lastStampNs: Nanoseconds = 0;
 
   constructor(timeline: Timeline, listener: JournalListener) {
     this.#timeline = timeline;
@@ -35,6 +42,11 @@ export class Journal {
 
   get nowNs(): Nanoseconds {
     return this.#timeline.nowNs;
+  }
+
+  /** The present on the trace's clock: no event so far has a later timestamp. */
+  get recordedNs(): Nanoseconds {
+    return Math.max(this.#timeline.nowNs, this.#lastStampNs);
   }
 
   /** Over the content of every event so far, in order. */
@@ -46,10 +58,17 @@ export class Journal {
     return new SourceJournal(this, source, incarnation);
   }
 
-  take(head: EventHead, payload: EventPayload): void {
+  /** Returns the timestamp for the next event, which `source` records at the virtual time `atNs`. */
+  stamp(source: SourceId, atNs: Nanoseconds): Nanoseconds {
+    const isOther = this.#lastSource !== undefined && this.#lastSource !== source;
+    this.#lastSource = source;
+    return (this.#lastStampNs = Math.max(atNs, this.#lastStampNs + (isOther ? 1 : 0)));
+  }
+
+  take(head: EventHead, payload: EventPayload, virtualNs: Nanoseconds): void {
     this.events++;
     if (payload.kind === 'deliver') this.delivered++;
-    hashEvent(this.#hash, head, payload);
+    hashEvent(this.#hash, head, payload, virtualNs);
     this.#listener(payload, head);
   }
 }
@@ -71,16 +90,17 @@ export class SourceJournal implements Recorder {
     payload: EventPayload,
     step: number,
     cause?: EventId,
-    atNs: Nanoseconds = this.#journal.nowNs,
+    virtualNs: Nanoseconds = this.#journal.nowNs,
   ): EventHead {
     const source = this.#source;
     const incarnation = this.#incarnation;
     const seq = ++this.#seq;
+    const atNs = this.#journal.stamp(source, virtualNs);
     const head: EventHead =
       cause === undefined
         ? { source, incarnation, seq, atNs, step }
         : { source, incarnation, seq, atNs, step, cause };
-    this.#journal.take(head, payload);
+    this.#journal.take(head, payload, virtualNs);
     return head;
   }
 

@@ -124,8 +124,16 @@ export const EVENT_FORMS: { readonly [Kind in EventKind]: FieldsOf<Kind> } = {
   'process-paused': { node: source },
   'process-resumed': { node: source },
   operator: { command: tree, origin: word, refused: optional(secret) },
-  'fault-started': { fault: word, type: word, targets: listOf(sentence), parameters: tree },
+  'fault-started': {
+    fault: word,
+    type: word,
+    targets: listOf(sentence),
+    parameters: tree,
+    confirmedBy: optional(listOf(source)),
+  },
   'fault-ended': { fault: word },
+  'fault-applied': { fault: word },
+  'fault-lifted': { fault: word },
   'node-started': {
     pid: count,
     term: count,

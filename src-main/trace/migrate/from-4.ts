@@ -1,8 +1,9 @@
 /** Version 4 did not tell in which ballot an entry was accepted, and of Paxos held no entries at all. */
 import { LogEntries } from '../recorder/log-entries.ts';
 import { protocolIn } from '../run-row.ts';
-import { STATEMENTS, objectsOf } from '../schema.ts';
+import { objectsOf } from '../schema.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
+import { VERSION_5 } from './from-5.ts';
 
 const BALLOT = '    ballot INTEGER,\n';
 
@@ -11,12 +12,12 @@ function isOfEntries(statement: string): boolean {
 }
 
 /** The tables of version 4, statement by statement, as every trace of that version holds them. */
-export const VERSION_4: readonly string[] = STATEMENTS.map((statement) =>
+export const VERSION_4: readonly string[] = VERSION_5.map((statement) =>
   isOfEntries(statement) ? statement.replace(BALLOT, '') : statement,
 );
 
 export function from4(database: SqliteDatabase): void {
-  const made = [...objectsOf(STATEMENTS)].filter(([, statement]) => isOfEntries(statement));
+  const made = [...objectsOf(VERSION_5)].filter(([, statement]) => isOfEntries(statement));
   for (const [name] of made) if (name !== 'entry') database.exec(`DROP INDEX ${name}`);
   database.exec('ALTER TABLE entry RENAME TO entry_before');
   for (const [, statement] of made) database.exec(statement);

@@ -5,6 +5,7 @@ import { from1 } from './from-1.ts';
 import { VERSION_2, from2 } from './from-2.ts';
 import { VERSION_3, from3 } from './from-3.ts';
 import { VERSION_4, from4 } from './from-4.ts';
+import { VERSION_5, from5 } from './from-5.ts';
 import { VERSION_1 } from './version-1.ts';
 
 /** The statements that made the tables and indexes of each version, which a file must hold word for word. */
@@ -13,15 +14,17 @@ const VERSIONS: ReadonlyMap<number, readonly string[]> = new Map([
   [2, VERSION_2],
   [3, VERSION_3],
   [4, VERSION_4],
+  [5, VERSION_5],
   [SCHEMA_VERSION, STATEMENTS],
 ]);
 
 /** Version -> the steps that bring a trace of it to this one. */
 const MIGRATIONS: ReadonlyMap<number, readonly ((database: SqliteDatabase) => void)[]> = new Map([
-  [1, [from1, from3, from4]],
-  [2, [from2, from3, from4]],
-  [3, [from3, from4]],
-  [4, [from4]],
+  [1, [from1, from3, from4, from5]],
+  [2, [from2, from3, from4, from5]],
+  [3, [from3, from4, from5]],
+  [4, [from4, from5]],
+  [5, [from5]],
 ]);
 
 /** Name -> statement of every table and index of a trace of that version; undefined for one that never was. */

@@ -1,34 +1,59 @@
-/** When clients had operations acknowledged, and how long they went without. Pure. */
-import type { Nanoseconds } from './events.ts';
+/** Records when operations were acknowledged, and how long clients waited in between. Pure. */
+import type { OperationId } from '../../consensus/replica.ts';
+import type { Nanoseconds, TraceEvent } from './events.ts';
 
 export class Acknowledgements {
   #atNs: Nanoseconds[] = [];
+  /** For each acknowledgement: the time since the previous one during which at least one operation was in flight. */
+  #waitedNs: Nanoseconds[] = [];
+  readonly #inFlight = new Set<OperationId>();
+  #countedToNs: Nanoseconds = 0;
+  #waitedSinceLastNs: Nanoseconds = 0;
 
-  /** The newest; 0 while there is none. */
+  /** The time of the latest acknowledgement, or 0 if there is none. */
   get lastNs(): Nanoseconds {
     return this.#atNs.at(-1) ?? 0;
   }
 
-  /** In order. */
-  add(atNs: Nanoseconds): void {
-    this.#atNs.push(atNs);
+  /** Takes the events in trace order. */
+  feed(event: Extract<TraceEvent, { kind: 'invoke' | 'complete' | 'forgotten' }>): void {
+    this.#waitedSinceLastNs = this.waitedSinceLastNs(event.atNs);
+    this.#countedToNs = Math.max(this.#countedToNs, event.atNs);
+    // Operations may have completed in a time range that was discarded.
+    if (event.kind === 'forgotten') this.#inFlight.clear();
+    else if (event.kind === 'invoke') this.#inFlight.add(event.operation);
+    else {
+      this.#inFlight.delete(event.operation);
+      if (event.outcome !== 'ok') return;
+      this.#atNs.push(event.atNs);
+      this.#waitedNs.push(this.#waitedSinceLastNs);
+      this.#waitedSinceLastNs = 0;
+    }
   }
 
-  /** The last one before that moment stays, so that a gap across it can be told. */
+  /** How long operations have been in flight between the latest acknowledgement and `nowNs`. */
+  waitedSinceLastNs(nowNs: Nanoseconds): Nanoseconds {
+    return this.#waitedSinceLastNs + (this.#inFlight.size > 0 ? Math.max(0, nowNs - this.#countedToNs) : 0);
+  }
+
+  /** Keeps the last acknowledgement before that time, so that a wait across it can still be measured. */
   forget(beforeNs: Nanoseconds): void {
-    this.#atNs = this.#atNs.slice(Math.max(0, firstAbove(this.#atNs, beforeNs) - 1));
+    const first = Math.max(0, firstAbove(this.#atNs, beforeNs) - 1);
+    this.#atNs = this.#atNs.slice(first);
+    this.#waitedNs = this.#waitedNs.slice(first);
   }
 
-  /** Longest stretch between two neighbouring ones that overlaps [startedNs, endNs]; null where there is none on both sides. */
-  longestGapMs(startedNs: Nanoseconds, endNs: Nanoseconds): number | null {
+  /**
+   * The longest wait between two consecutive acknowledgements whose interval overlaps [startedNs, endNs]. Only time with an operation in
+   * flight counts. Returns null unless there is an acknowledgement on both sides.
+   */
+  longestWaitMs(startedNs: Nanoseconds, endNs: Nanoseconds): number | null {
     let before = firstAbove(this.#atNs, startedNs) - 1;
     let longest: number | null = null;
-    for (; before >= 0; before++) {
-      const from = this.#atNs[before];
-      const to = this.#atNs[before + 1];
-      if (from === undefined || from > endNs) break;
-      if (to === undefined) return null;
-      longest = Math.max(longest ?? 0, (to - from) / 1e6);
+    for (; before >= 0 && (this.#atNs[before] ?? Infinity) <= endNs; before++) {
+      const waitedNs = this.#waitedNs[before + 1];
+      if (waitedNs === undefined) return null;
+      longest = Math.max(longest ?? 0, waitedNs / 1e6);
     }
     return longest;
   }

@@ -1,10 +1,9 @@
-/**
- * Which leader could commit, moment by moment: one that runs, and that exchanges entries and answers with a quorum whose terms are not
- * above its own. Pure. The trace format's description has SQL that decides the same.
- */
+/** Tracks which leader can commit, event by event, by the definition in `can-commit.ts`. Pure. */
 import type { Configuration, LogIndex, NodeId, Term } from '../../consensus/replica.ts';
+import { canCommit } from './can-commit.ts';
 import type { EventKind, FaultId, TraceEvent } from './events.ts';
-import { suffice } from './quorums.ts';
+import { endsOf } from './faults/links.ts';
+import { stopsMessages, type RecordedEffect } from './faults/stopping.ts';
 
 /** Each may change who could commit; all of them are rare. */
 export const ABILITY_KINDS = [
@@ -19,6 +18,8 @@ export const ABILITY_KINDS = [
   'configuration',
   'fault-started',
   'fault-ended',
+  'fault-applied',
+  'fault-lifted',
 ] as const satisfies readonly EventKind[];
 
 interface Member {
@@ -31,17 +32,15 @@ interface Member {
   configuredAt: LogIndex;
 }
 
-/** A fault stops these messages on all of its links. */
-interface Cut {
-  readonly links: ReadonlySet<string>;
-  readonly entries: boolean;
-  readonly answers: boolean;
+/** A fault that stops messages. */
+interface Cut extends RecordedEffect {
+  readonly links: readonly string[];
+  /** The links on which it acts now. Each receiver applies and lifts it separately. */
+  targets: readonly string[];
 }
 
 /** The node is killed as soon as one of these begins. A kill at a point, or a loss of power, waits for its moment. */
 const KILLING: ReadonlySet<string> = new Set(['kill', 'bit-rot', 'stale-disk', 'wiped-disk']);
-/** Nothing passes while one of these acts, or no message of the types that it names. */
-const STOPPING: ReadonlySet<string> = new Set(['partition', 'clog', 'hold', 'half-open']);
 
 export class CommitAbility {
   readonly #members = new Map<NodeId, Member>();
@@ -117,6 +116,10 @@ export class CommitAbility {
       case 'fault-ended':
         this.#cuts.delete(event.fault);
         break;
+      case 'fault-applied':
+      case 'fault-lifted':
+        this.#switchAt(event.source, event.fault, event.kind === 'fault-applied');
+        break;
       default:
         return;
     }
@@ -153,45 +156,33 @@ export class CommitAbility {
     member.isPaused = false;
   }
 
-  #begin({ fault, type, targets, parameters }: Extract<TraceEvent, { kind: 'fault-started' }>): void {
-    const { point, messages, share } = parameters as {
-      point?: unknown;
-      messages?: readonly string[];
-      share?: number;
-    };
+  #begin(event: Extract<TraceEvent, { kind: 'fault-started' }>): void {
+    const { fault, type, targets, parameters, confirmedBy = [] } = event;
+    const { point } = parameters as { point?: unknown };
     if (KILLING.has(type) && point === undefined) for (const node of targets) this.#end(node);
     if (type === 'stop') for (const node of targets) this.#stopping.add(node);
-    const losesAll = (type === 'loss' || type === 'corrupt') && share === 1;
-    if (!STOPPING.has(type) && !losesAll) return;
-    const stops = (...types: string[]): boolean =>
-      messages === undefined || types.some((type) => messages.includes(type));
-    this.#cuts.set(fault, {
-      links: new Set(targets),
-      entries: stops('AppendEntries', 'Accept'),
-      answers: stops('AppendEntriesReply', 'Accepted'),
-    });
+    if (!stopsMessages(event)) return;
+    const atOnce = targets.filter((link) => !confirmedBy.includes(endsOf(link).to));
+    this.#cuts.set(fault, { type, parameters, links: targets, targets: atOnce });
+  }
+
+  #switchAt(receiver: NodeId, fault: FaultId, isOn: boolean): void {
+    const cut = this.#cuts.get(fault);
+    if (cut === undefined) return;
+    cut.targets = cut.links.filter((link) =>
+      endsOf(link).to === receiver ? isOn : cut.targets.includes(link),
+    );
   }
 
   #find(): NodeId | null {
-    for (const [node, member] of this.#members)
-      if (member.isLeader && member.term >= this.#termWon && this.#canCommit(node, member)) return node;
-    return null;
-  }
-
-  #canCommit(leader: NodeId, { isUp, isPaused, term, configuration }: Member): boolean {
-    if (!isUp || isPaused) return false;
-    const reaches = (node: NodeId): boolean => {
-      if (node === leader) return true;
-      const other = this.#members.get(node);
-      if (other === undefined || !other.isUp || other.isPaused || other.term > term) return false;
-      for (const { links, entries, answers } of this.#cuts.values())
-        if ((entries && links.has(`${leader}>${node}`)) || (answers && links.has(`${node}>${leader}`)))
-          return false;
-      return true;
+    const termIfRunning = (node: NodeId): Term | undefined => {
+      const member = this.#members.get(node);
+      return member?.isUp === true && !member.isPaused ? member.term : undefined;
     };
-    if (configuration !== null && configuration.voters.length > 0)
-      return suffice(configuration, this.#quorum, reaches);
-    // Where nobody says who votes, all vote; where nobody is known, nobody can be missed.
-    return this.#nodes.length === 0 || suffice({ voters: this.#nodes, outgoing: [] }, this.#quorum, reaches);
+    const faults = [...this.#cuts.values()];
+    const cluster = { termIfRunning, faults, nodes: this.#nodes, quorum: this.#quorum };
+    for (const [node, { isLeader, term, configuration }] of this.#members)
+      if (isLeader && term >= this.#termWon && canCommit(node, { ...cluster, configuration })) return node;
+    return null;
   }
 }

@@ -194,6 +194,10 @@ function describeSurroundings(event: TraceEvent, words: ProtocolWords): string {
       return `fault ${event.fault} begins: ${faultWords(event)}`;
     case 'fault-ended':
       return `fault ${event.fault} ends`;
+    case 'fault-applied':
+      return `fault ${event.fault} takes effect at ${event.source}`;
+    case 'fault-lifted':
+      return `fault ${event.fault} is lifted at ${event.source}`;
     case 'invoke':
       return `client ${event.client} begins ${event.operation}: ${describeCall(event)}`;
     case 'complete':

@@ -111,8 +111,7 @@ export class ElectionDetector {
   }
 
   feed(event: TraceEvent): void {
-    const { isAwaited } = this.#leaderless;
-    const lostNs = event.kind === 'role' ? this.#leaderless.lostBefore(event.atNs) : null;
+    const { isAwaited, sinceNs: lostNs } = this.#leaderless;
     this.#leaderless.feed(event);
     switch (event.kind) {
       case 'append':
@@ -122,8 +121,13 @@ export class ElectionDetector {
         // Also what others proposed before, and it proposes again.
         if (event.ballot === this.#officeOf(event.source)?.term) this.#propose(event);
         return;
+      case 'invoke':
       case 'complete':
-        if (event.outcome === 'ok') this.#acknowledge(event.atNs);
+      case 'forgotten':
+        this.#acknowledged.feed(event);
+        // The acknowledgement that ends the downtime of the newest election.
+        if (event.kind === 'complete' && event.outcome === 'ok' && this.#rows?.at(-1)?.downtimeMs === null)
+          this.#rows = undefined;
         return;
       case 'commit':
         this.#commit(event.source, event.atNs);
@@ -161,6 +165,11 @@ export class ElectionDetector {
   elections(): ElectionRow[] {
     this.#rows ??= this.#compute();
     return this.#rows;
+  }
+
+  /** How long operations have been in flight between the latest acknowledgement and `nowNs`: a lower bound of a downtime that has not ended. */
+  waitedMs(nowNs: Nanoseconds): number {
+    return this.#acknowledged.waitedSinceLastNs(nowNs) / 1e6;
   }
 
   /** Stretches without a leader that could commit, in order. The same array until something changes. */
@@ -268,13 +277,6 @@ export class ElectionDetector {
     return office === undefined || office.ended ? undefined : office;
   }
 
-  #acknowledge(atNs: Nanoseconds): void {
-    this.#acknowledged.add(atNs);
-    const last = this.#rows?.[this.#rows.length - 1];
-    // The acknowledgement that ends the downtime of the newest election.
-    if (last && last.downtimeMs === null) this.#rows = undefined;
-  }
-
   #votesFor(candidate: NodeId, term: Term): NodeId[] {
     const key = `${term} ${candidate}`;
     const votes = this.#votes.get(key) ?? [];
@@ -318,7 +320,7 @@ export class ElectionDetector {
       campaignMs: (electedNs - noticedNs) / 1e6,
       firstCommitMs:
         firstCommitNs === null || hadNothingToCommit(office) ? null : (firstCommitNs - electedNs) / 1e6,
-      downtimeMs: this.#acknowledged.longestGapMs(startedNs, firstCommitNs ?? electedNs),
+      downtimeMs: this.#acknowledged.longestWaitMs(startedNs, firstCommitNs ?? electedNs),
       splitVotes: splitTerms.size,
       candidates: [...new Set(candidacies.filter((one) => one.atNs <= electedNs).map((one) => one.node))],
       voters: [...voters].sort(),

@@ -25,8 +25,16 @@ export const EVENT_WORDS: Readonly<Record<EventKind, EventWords>> = {
     by: 'lab, node',
     says: 'somebody asked for something; `origin` is the window, console, scenario or command line. In a forked run the first has the command `fork`',
   },
-  'fault-started': { by: 'lab', says: '' },
-  'fault-ended': { by: 'lab', says: '' },
+  'fault-started': {
+    by: 'lab',
+    says: 'at the nodes in `confirmedBy` the fault starts with their `fault-applied`; everywhere else it starts at once',
+  },
+  'fault-ended': { by: 'lab', says: 'every node has lifted the fault' },
+  'fault-applied': {
+    by: 'node',
+    says: 'the fault starts to act at this node. Not recorded in the simulation, where faults act at once',
+  },
+  'fault-lifted': { by: 'node', says: 'the fault stops acting at this node. Not recorded in the simulation' },
   'node-started': {
     by: 'node',
     says: 'what it found on its disk. `hash`: of the log at `applied`; `log`: runs of equal `term`, of Paxos also of equal `ballot`; `configuration`: in force',

@@ -108,8 +108,13 @@ type OperatorEvent =
       readonly type: string;
       readonly targets: readonly string[];
       readonly parameters: object;
+      /** The fault starts at these nodes when they record `fault-applied`, and everywhere else at once. Absent in the simulation. */
+      readonly confirmedBy?: readonly NodeId[];
     }
-  | { readonly kind: 'fault-ended'; readonly fault: FaultId };
+  | { readonly kind: 'fault-ended'; readonly fault: FaultId }
+  /** A node process records when a fault starts and stops acting on it or on its inbound links. */
+  | { readonly kind: 'fault-applied'; readonly fault: FaultId }
+  | { readonly kind: 'fault-lifted'; readonly fault: FaultId };
 
 type NodeEvent =
   /** First event of an incarnation: what it found on its disk. */
@@ -370,6 +375,8 @@ export const EVENT_KINDS = Object.keys({
   operator: true,
   'fault-started': true,
   'fault-ended': true,
+  'fault-applied': true,
+  'fault-lifted': true,
   'node-started': true,
   'node-stopped': true,
   send: true,

@@ -17,7 +17,20 @@ export const STEADY_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
 ]);
 
 /** Besides those, all that changes who could commit. */
-export const LEADERLESS_KINDS: readonly EventKind[] = [...ABILITY_KINDS, ...STEADY_KINDS, 'forgotten'];
+export const LEADERLESS_KINDS: readonly EventKind[] = [
+  ...ABILITY_KINDS,
+  ...STEADY_KINDS,
+  'release',
+  'forgotten',
+];
+
+/** Each of these can deliver replies that were waiting for the leader. */
+const RELEASING: ReadonlySet<EventKind> = new Set<EventKind>([
+  'process-resumed',
+  'fault-lifted',
+  'fault-ended',
+  'release',
+]);
 
 /** A stretch that a leader ended by committing again. */
 export type Interruption = Omit<LeaderlessRow, 'election'>;
@@ -30,8 +43,8 @@ export class LeaderlessClock {
   #lost: NodeId | null = null;
   /** Since when the lost leader has a quorum again, and something to commit with it. */
   #regainedNs: Nanoseconds | null = null;
-  /** A leader may commit while it counts as lost: the longest wait for such a commit. */
-  #longest: { readonly fromNs: Nanoseconds; readonly toNs: Nanoseconds } | null = null;
+  /** Whether a node was resumed, a fault ended or a message was released since the loss. */
+  #isReleased = false;
   /** Last entry that the leader created, and how far it has committed. */
   #created: LogIndex = 0;
   #committed: LogIndex = 0;
@@ -62,15 +75,6 @@ export class LeaderlessClock {
   /** Stretches that no election ended, in their order. */
   get interruptions(): readonly Interruption[] {
     return this.#interruptions;
-  }
-
-  /**
-   * The start of an election that ends at that moment; null while a leader can commit. A leader that wakes or is released may commit once on old answers
-   * and be replaced at once: the wait before that commit is part of the election's time.
-   */
-  lostBefore(electedNs: Nanoseconds): Nanoseconds | null {
-    if (this.#sinceNs === null) return null;
-    return this.#waitLongerThan(electedNs - this.#sinceNs)?.fromNs ?? this.#sinceNs;
   }
 
   feed(event: TraceEvent): void {
@@ -106,6 +110,7 @@ export class LeaderlessClock {
     const before = this.#ability.leader;
     this.#ability.feed(event);
     const now = this.#ability.leader;
+    if (RELEASING.has(event.kind)) this.#isReleased = true;
     if (event.kind === 'role' && event.to === 'leader') this.#elect();
     if (now === before) return;
     if (now === null) this.#lose(before, event.atNs);
@@ -118,7 +123,7 @@ export class LeaderlessClock {
     if (this.#regainedNs !== null) this.#interrupted(this.#regainedNs, 'quorum');
     this.#sinceNs = atNs;
     this.#lost = leader;
-    this.#longest = null;
+    this.#isReleased = false;
   }
 
   /** The next commit is due to this election, even if the lost leader makes it. */
@@ -139,29 +144,13 @@ export class LeaderlessClock {
     this.#committed = Math.max(this.#committed, to);
     if (this.#sinceNs === null) return;
     if (this.#regainedNs !== null) this.#interrupted(atNs, 'commit');
-    else if (this.#ability.leader === null) {
-      // This leader could commit after all: answers were under way when its quorum was lost, or the fault is over and not yet on record as over.
-      if (atNs - this.#sinceNs >= this.#longestNs) this.#longest = { fromNs: this.#sinceNs, toNs: atNs };
-      this.#sinceNs = atNs;
-    }
-  }
-
-  get #longestNs(): Nanoseconds {
-    return this.#longest === null ? 0 : this.#longest.toNs - this.#longest.fromNs;
-  }
-
-  /** The longest wait as a stretch, if it is longer than the time since the last commit. A shorter one is taken for answers under way. */
-  #waitLongerThan(sinceLastNs: Nanoseconds): Interruption | undefined {
-    if (this.#longest === null || this.#longestNs <= sinceLastNs) return undefined;
-    return { leader: this.#lost, ...this.#longest, endedBy: 'commit' };
+    // Replies that were in flight at the loss let the leader commit a little longer. Replies that are released later show no such thing.
+    else if (this.#ability.leader === null && !this.#isReleased) this.#sinceNs = atNs;
   }
 
   #interrupted(toNs: Nanoseconds, endedBy: 'commit' | 'quorum'): void {
     const fromNs = this.#sinceNs;
-    if (fromNs !== null)
-      this.#interruptions.push(
-        this.#waitLongerThan(toNs - fromNs) ?? { leader: this.#lost, fromNs, toNs, endedBy },
-      );
+    if (fromNs !== null) this.#interruptions.push({ leader: this.#lost, fromNs, toNs, endedBy });
     this.#sinceNs = null;
     this.#regainedNs = null;
     this.#lost = null;

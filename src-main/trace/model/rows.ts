@@ -114,6 +114,9 @@ export interface FaultRow {
   toNs: Nanoseconds | null;
   parameters: object;
   event: EventId;
+  /** When the first node applied and lifted the fault. If not recorded, the fault acted from `fromNs` to `toNs`. */
+  appliedNs?: Nanoseconds | null;
+  liftedNs?: Nanoseconds | null;
 }
 
 /** A rule that a check found broken. */

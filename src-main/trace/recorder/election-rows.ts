@@ -1,4 +1,5 @@
 /** Keeps the tables of elections and of stretches without a leader as the detector finds them. */
+import { repairOlderEvents } from '../migrate/older-events.ts';
 import type { Nanoseconds, TraceEvent } from '../model/events.ts';
 import { ELECTION_KINDS, ElectionDetector } from '../model/elections.ts';
 import { STEADY_KINDS } from '../model/leaderless.ts';
@@ -82,7 +83,9 @@ export class ElectionRows {
 
   /** Before the trace is closed: from the recorded events in their order, whenever each of them came. */
   finish(): void {
-    if (this.#lateNs < Infinity) this.#detecting.run();
+    const repaired = repairOlderEvents(this.#database, ELECTION_KINDS);
+    if (repaired !== undefined) this.#detectAnew(repaired);
+    else if (this.#lateNs < Infinity) this.#detecting.run();
     this.#writeRows(this.#detector.elections(), 0);
     this.#writeStretches(this.#detector.leaderless(), 0);
   }
@@ -147,9 +150,9 @@ export class ElectionRows {
     this.#detector.forget(beforeNs);
   }
 
-  #detectAnew(): void {
+  #detectAnew(events: Iterable<TraceEvent> = readEventsOfKinds(this.#database, ELECTION_KINDS)): void {
     this.#detector = new ElectionDetector(this.#lasting(), this.#quorums);
-    for (const event of readEventsOfKinds(this.#database, ELECTION_KINDS)) {
+    for (const event of events) {
       this.#detector.feed(event);
       this.#last = event;
     }

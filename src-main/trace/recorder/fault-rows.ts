@@ -3,9 +3,11 @@ import { eventId } from '../model/events.ts';
 import type { TraceEvent } from '../model/events.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
 
+type FaultEvent = Extract<TraceEvent, { kind: `fault-${string}` }>;
+
 export class FaultRows {
   readonly #started: SqliteStatement;
-  readonly #ended: SqliteStatement;
+  readonly #times: Readonly<Record<Exclude<FaultEvent['kind'], 'fault-started'>, SqliteStatement>>;
 
   constructor(database: SqliteDatabase) {
     this.#started = database.prepare(
@@ -13,14 +15,22 @@ export class FaultRows {
       ON CONFLICT (id) DO UPDATE SET type = excluded.type, targets = excluded.targets,
         parameters = excluded.parameters, from_ns = excluded.from_ns, event = excluded.event`,
     );
-    this.#ended = database.prepare(
-      'INSERT INTO fault (id, to_ns) VALUES (?, ?) ON CONFLICT (id) DO UPDATE SET to_ns = excluded.to_ns',
-    );
+    // Spools are read one after the other, so these events can arrive in any order.
+    const keepFirst = (column: string): SqliteStatement =>
+      database.prepare(
+        `INSERT INTO fault (id, ${column}) VALUES (?, ?)
+        ON CONFLICT (id) DO UPDATE SET ${column} = min(coalesce(${column}, excluded.${column}), excluded.${column})`,
+      );
+    this.#times = {
+      'fault-ended': keepFirst('to_ns'),
+      'fault-applied': keepFirst('applied_ns'),
+      'fault-lifted': keepFirst('lifted_ns'),
+    };
   }
 
-  feed(event: Extract<TraceEvent, { kind: 'fault-started' | 'fault-ended' }>): void {
-    if (event.kind === 'fault-ended') {
-      this.#ended.run(event.fault, event.atNs);
+  feed(event: FaultEvent): void {
+    if (event.kind !== 'fault-started') {
+      this.#times[event.kind].run(event.fault, event.atNs);
       return;
     }
     const { fault, type, targets, parameters, atNs } = event;

@@ -15,6 +15,7 @@ const LASTING_KINDS: readonly EventKind[] = [
   ...(['run-started', 'run-stopped', 'inherited', 'gap', 'forgotten', 'verdict'] as const),
   ...(['process-spawned', 'process-ready', 'process-exited', 'process-paused', 'process-resumed'] as const),
   ...(['node-started', 'node-stopped', 'operator', 'fault-started', 'fault-ended'] as const),
+  ...(['fault-applied', 'fault-lifted'] as const),
   ...(['role', 'term', 'vote', 'tally', 'lease', 'configuration', 'transfer'] as const),
 ];
 const SLOT_TABLES = ['density', 'log_density', 'operation_density', 'link_density', 'mark'];

@@ -88,6 +88,8 @@ export class GatheredRows {
         break;
       case 'fault-started':
       case 'fault-ended':
+      case 'fault-applied':
+      case 'fault-lifted':
         this.#faults.feed(event);
         break;
       default:

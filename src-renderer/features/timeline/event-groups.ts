@@ -26,6 +26,8 @@ export const EVENT_GROUPS: readonly { readonly name: string; readonly kinds: rea
       'node-stopped',
       'fault-started',
       'fault-ended',
+      'fault-applied',
+      'fault-lifted',
       'link',
       'complaint',
       'gap',

@@ -12,6 +12,9 @@ function during(span: { fromNs: number; toNs: number }, { atNs }: { atNs: number
   return atNs > span.fromNs && atNs < span.toNs;
 }
 
+/** For `toBeCloseTo`: the timestamps of one virtual instant differ by a few nanoseconds. */
+const SAME_INSTANT = -2;
+
 describe('a cluster in virtual time', () => {
   it('elects a leader and completes what its clients call, without faults', () => {
     const run = watch(plainSchedule());
@@ -83,8 +86,10 @@ describe('faults of processes', () => {
   it('a killed node is gone until it is started again on its disk', () => {
     const run = watch(plainSchedule({ actions: [faultAt(AT, { type: 'kill', node: '@0' }, FOR)] }));
     const span = faultSpan(run, 'kill');
-    expect(run.trace.some((event) => event.source === span.target && during(span, event))).toBe(false);
     const [first, second] = eventsOf(run, 'node-started').filter(({ source }) => source === span.target);
+    expect(second?.atNs).toBeCloseTo(span.toNs, SAME_INSTANT);
+    const down = { ...span, toNs: second?.atNs ?? NaN };
+    expect(run.trace.some((event) => event.source === span.target && during(down, event))).toBe(false);
     expect(first?.lastIndex).toBe(0);
     expect(second).toMatchObject({ incarnation: 2, storageId: first?.storageId });
     expect(second?.lastIndex).toBeGreaterThan(0);
@@ -100,9 +105,11 @@ describe('faults of processes', () => {
   it('a paused node does nothing, and takes in afterwards what came meanwhile', () => {
     const run = watch(plainSchedule({ actions: [faultAt(AT, { type: 'pause', node: '@1' }, FOR)] }));
     const span = faultSpan(run, 'pause');
-    expect(run.trace.some((event) => event.source === span.target && during(span, event))).toBe(false);
+    const paused = { ...span, toNs: eventsOf(run, 'process-resumed')[0]?.atNs ?? NaN };
+    expect(paused.toNs).toBeCloseTo(span.toNs, SAME_INSTANT);
+    expect(run.trace.some((event) => event.source === span.target && during(paused, event))).toBe(false);
     const waking = eventsOf(run, 'arrive').filter(
-      ({ source, atNs }) => source === span.target && atNs === span.toNs,
+      ({ source, atNs }) => source === span.target && atNs > paused.toNs && atNs <= span.toNs,
     );
     expect(waking.length).toBeGreaterThan(1);
   });
@@ -123,7 +130,7 @@ describe('faults of processes', () => {
     const said = run.trace.filter(({ source, incarnation }) => source === target && incarnation === 1);
     expect(said.slice(-4).map(({ kind }) => kind)).toContain(last);
     // How long it stays down counts from its death.
-    expect(toNs).toBe((death?.atNs ?? NaN) + FOR);
+    expect(toNs).toBeCloseTo((death?.atNs ?? NaN) + FOR, SAME_INSTANT);
     expect(eventsOf(run, 'node-started').filter(({ source }) => source === target)).toHaveLength(2);
     expect(run.finding).toBeUndefined();
   });

@@ -53,6 +53,12 @@ const acknowledged = (ms: number): Happening => [
   { kind: 'complete', operation: `c1/${ms}`, outcome: 'ok', attempts: 1 },
 ];
 
+const invoked = (ms: number, acknowledgedMs: number): Happening => [
+  ms,
+  'load',
+  { kind: 'invoke', operation: `c1/${acknowledgedMs}`, client: 'c1', call: 'get', key: 'k' },
+];
+
 const runs = (ms: number, ...nodes: string[]): Happening => [ms, 'lab', { kind: 'run-started', nodes }];
 const starts = (ms: number, node: string): Happening => [
   ms,
@@ -140,6 +146,7 @@ describe('an election', () => {
     const [, second] = detect(
       ...first,
       acknowledged(190),
+      invoked(190, 470),
       dies(200, 'n1'),
       stands(300, 'n2', 2),
       stands(301, 'n3', 2),
@@ -226,6 +233,7 @@ describe('an election', () => {
     const lost = [
       ...first,
       acknowledged(150),
+      invoked(150, 315),
       dies(200, 'n1'),
       stands(300, 'n2', 2),
       wins(310, 'n2', 2),

@@ -146,10 +146,8 @@ describe('the ten queries of the page', () => {
 
 describe('the description of the trace format', () => {
   const computedFrom = (trace: SqliteDatabase): Record<string, number | string>[] => {
-    trace.exec('DROP TABLE IF EXISTS temp.elected');
     if (trace.prepare("SELECT 1 FROM temp.sqlite_master WHERE name = 'change'").get() === undefined)
-      trace.exec(sqlIn('who-could-commit'));
-    trace.exec(sqlIn('elections'));
+      trace.exec(sqlIn('who-could-commit') + sqlIn('elections'));
     return trace.prepare(recordedSql.replace('FROM election', 'FROM elected')).all() as Record<
       string,
       number | string

@@ -5,35 +5,29 @@ import path from 'node:path';
 import { expect, it } from 'vitest';
 import { drawSchedule } from '../../../src-main/simulation/schedule/draw.ts';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
-import { openDatabase } from '../../../src-main/trace/sqlite.ts';
-import { sqlIn } from '../../golden/docs/sql.ts';
 import { sized } from '../../full-size.ts';
+import { expectSqlToAgree } from './independent-sql.ts';
 import { sampleHeader } from './sample-run.ts';
 
 const RUNS = sized(60, 200);
+const PAXOS_RUNS = sized(10, 100);
 /** A leader steps down in the very moment in which it commits. */
 const AT_ONCE = 900;
-const PARTS = `number, lost_ns, started_ns, first_candidacy_ns, elected_ns, first_commit_ns, detection_ms, campaign_ms, first_commit_ms, downtime_ms`;
 
 it(`leaderless time and its parts are what SQL finds in the events, in ${RUNS} runs`, async () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'leaderless-'));
   const ends = new Map<unknown, number>();
   try {
-    for (const seed of [...Array.from({ length: RUNS }, (_, at) => at + 1), AT_ONCE]) {
+    for (const seed of [...Array.from({ length: RUNS + PAXOS_RUNS }, (_, at) => at + 1), AT_ONCE]) {
       const file = path.join(folder, `${seed}.qlab`);
-      await writeSimulatedTrace(drawSchedule(seed), file, sampleHeader());
-      const trace = openDatabase(file, { readonly: true });
-      trace.exec(sqlIn('who-could-commit'));
-      trace.exec(sqlIn('elections'));
-      const computed = trace.prepare(sqlIn('leaderless')).all();
-      const recorded = trace
-        .prepare('SELECT from_ns, to_ns, leader, ended_by, election FROM leaderless ORDER BY from_ns')
-        .all() as { ended_by: unknown }[];
-      expect(recorded, `seed ${seed}`).toEqual(computed);
-      expect(trace.prepare(`SELECT ${PARTS} FROM election ORDER BY number`).all(), `seed ${seed}`).toEqual(
-        trace.prepare(`SELECT ${PARTS} FROM elected ORDER BY number`).all(),
-      );
-      trace.close();
+      const protocol = seed > RUNS && seed !== AT_ONCE ? 'paxos' : 'raft';
+      const schedule = drawSchedule(seed, { protocol });
+      await writeSimulatedTrace(schedule, file, {
+        ...sampleHeader([...schedule.voters]),
+        protocol,
+        options: schedule.options,
+      });
+      const recorded = expectSqlToAgree(file, `seed ${seed}`);
       rmSync(file);
       for (const { ended_by: end } of recorded) ends.set(end, (ends.get(end) ?? 0) + 1);
     }

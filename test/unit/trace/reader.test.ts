@@ -253,7 +253,7 @@ describe('a reader, asked', () => {
         campaignMs: 105,
         // No client waited for a write when n2 took office.
         firstCommitMs: null,
-        downtimeMs: 260,
+        downtimeMs: 2,
         splitVotes: 0,
         candidates: ['n3', 'n2'],
         voters: ['n2', 'n3'],
@@ -262,6 +262,8 @@ describe('a reader, asked', () => {
     expect(trace.query('faults', {}).faults).toEqual([
       {
         id: 'f1',
+        appliedNs: null,
+        liftedNs: null,
         type: 'kill',
         targets: ['n1'],
         parameters: {},

@@ -4,12 +4,21 @@ import type { ActiveFault } from '../../../src-main/api/index.ts';
 import { groundsOf, hullOf } from '../../../src-renderer/features/cluster/topology/draw-sides.ts';
 import { layoutTopology } from '../../../src-renderer/features/cluster/topology/layout.ts';
 import { cutOf, cutOfGroups } from '../../../src-renderer/features/faults/partitions.ts';
-import { isCutOff, stoppedLinks } from '../../../src-renderer/features/faults/sides-store.ts';
+import { cutOffLeaders, stoppedLinks } from '../../../src-renderer/features/faults/sides-store.ts';
 
 const FIVE = ['n1', 'n2', 'n3', 'n4', 'n5'];
-const leader = { id: 'n1', role: 'leader', status: 'running' } as const;
-const running = FIVE.map((id) => ({ id, status: 'running' as const }));
-const configuration = { voters: FIVE, outgoing: [] };
+const running = FIVE.map(
+  (id) =>
+    ({
+      id,
+      role: id === 'n1' ? 'leader' : 'follower',
+      status: 'running',
+      term: 1,
+      configuration: null,
+    }) as const,
+);
+const isCutOff = (faults: ActiveFault[], nodes: Parameters<typeof cutOffLeaders>[0] = running, quorum = 0) =>
+  cutOffLeaders(nodes, faults, quorum).has('n1');
 
 function fault(type: string, targets: string[], parameters: object = {}): ActiveFault {
   return { id: 'f1', type, targets, parameters, sinceNs: 0 } as unknown as ActiveFault;
@@ -43,14 +52,32 @@ describe('a leader', () => {
     ],
     ['that is the bridge', cutOf('bridge', FIVE, 'n1').links, false],
   ])('%s: whether it is cut off', (_, links, expected) => {
-    expect(isCutOff(leader, running, configuration, 0, new Set(links))).toBe(expected);
+    expect(isCutOff([fault('partition', [...links])])).toBe(expected);
   });
 
   it('is cut off by deaths as by cuts, and goes by the quorum of its run', () => {
     const two = running.map((node) => (node.id > 'n2' ? { ...node, status: 'killed' as const } : node));
-    expect(isCutOff(leader, two, configuration, 0, new Set())).toBe(true);
-    expect(isCutOff(leader, two, configuration, 2, new Set())).toBe(false);
-    expect(isCutOff({ ...leader, role: 'follower' }, two, configuration, 0, new Set())).toBe(false);
+    expect(isCutOff([], two)).toBe(true);
+    expect(isCutOff([], two, 2)).toBe(false);
+  });
+
+  it.each([
+    ['loss', { share: 1 }, true],
+    ['loss', { share: 0.9 }, false],
+    ['hold', {}, true],
+    ['clog', { messages: ['AppendEntries'] }, true],
+    ['clog', { messages: ['RequestVote'] }, false],
+  ])('under %s with %j: whether it is cut off', (type, parameters, expected) => {
+    expect(isCutOff([fault(type, ['n1>n2', 'n1>n3', 'n1>n4'], parameters)])).toBe(expected);
+  });
+
+  it('is cut off when a majority is in a later term', () => {
+    expect(
+      isCutOff(
+        [],
+        running.map((node) => (node.id > 'n2' ? { ...node, term: 2 } : node)),
+      ),
+    ).toBe(true);
   });
 });
 

@@ -19,7 +19,11 @@ export function nodesNamedBy(fault: Fault): NodeId[] {
 }
 
 /** How the beginning of a fault is recorded; `forMs`: how long it is to last, if that is said. */
-export function startOf(fault: FaultId, what: Fault, forMs: number | undefined): EventPayload {
+export function startOf(
+  fault: FaultId,
+  what: Fault,
+  forMs: number | undefined,
+): Extract<EventPayload, { kind: 'fault-started' }> {
   const parameters = forMs === undefined ? parametersOf(what) : { ...parametersOf(what), forMs };
   return { kind: 'fault-started', fault, type: what.type, targets: targetsOf(what), parameters };
 }

@@ -1,11 +1,8 @@
 /** Which faults cannot act at once. */
 import type { ActingFault, Fault, FaultType, LinkFault, LinkName, NodeFault } from './fault.ts';
 import { isLinkFault } from './fault.ts';
+import { keepsMessages, stopsMessages } from './stopping.ts';
 
-/** A link can have only one of these at a time. */
-const KEEPING: readonly FaultType[] = ['clog', 'hold', 'half-open'];
-/** Each lets nothing pass. What a partition takes away nobody else need keep, so it goes with those that let messages wait. */
-const STOPPING: readonly FaultType[] = ['partition', ...KEEPING];
 const OF_CLOCKS: readonly FaultType[] = ['clock-drift', 'clock-strobe', 'clock-freeze'];
 
 /** A sentence that says why `fault` cannot begin while these act; undefined if it can. */
@@ -24,12 +21,12 @@ export function conflictOf(fault: Fault, acting: readonly ActingFault[]): string
 
 /** Whether something lets nothing pass already where `fault` would do the same. */
 export function isStoppedAlready(fault: Fault, acting: readonly ActingFault[]): boolean {
-  if (!isLinkFault(fault) || !STOPPING.includes(fault.type)) return false;
+  if (!isLinkFault(fault) || !stops(fault)) return false;
   return acting.some(
     ({ fault: other }) =>
       isLinkFault(other) &&
       other.type !== fault.type &&
-      STOPPING.includes(other.type) &&
+      stops(other) &&
       fault.links.some((link) => other.links.includes(link)) &&
       messagesMeet(fault, other),
   );
@@ -38,16 +35,18 @@ export function isStoppedAlready(fault: Fault, acting: readonly ActingFault[]): 
 /** The `links` on which nothing keeps messages yet, so that something may. */
 export function linksNotKept(links: readonly LinkName[], acting: readonly ActingFault[]): LinkName[] {
   const kept = new Set(
-    acting.flatMap(({ fault }) => (isLinkFault(fault) && KEEPING.includes(fault.type) ? fault.links : [])),
+    acting.flatMap(({ fault }) => (isLinkFault(fault) && keepsMessages(fault.type) ? fault.links : [])),
   );
   return links.filter((link) => !kept.has(link));
 }
+
+const stops = (fault: Fault): boolean => stopsMessages({ type: fault.type, parameters: fault });
 
 function contradict(one: LinkFault, other: LinkFault): boolean {
   if (one.type === other.type) return one.type !== 'partition';
   if (one.type === 'partition' || other.type === 'partition')
     return one.type === 'half-open' || other.type === 'half-open';
-  return KEEPING.includes(one.type) && KEEPING.includes(other.type);
+  return keepsMessages(one.type) && keepsMessages(other.type);
 }
 
 /** A node may be told to die at several points, and be killed before it comes to any. */

@@ -158,7 +158,8 @@ export function leaderless({ database }: TraceConnection): { leaderless: Leaderl
 export function faults(trace: TraceConnection): { faults: FaultRow[] } {
   const rows = trace
     .statement(
-      `SELECT id, type, targets, parameters, from_ns AS fromNs, to_ns AS toNs, event FROM fault
+      `SELECT id, type, targets, parameters, from_ns AS fromNs, to_ns AS toNs, event,
+        applied_ns AS appliedNs, lifted_ns AS liftedNs FROM fault
       WHERE event IS NOT NULL ORDER BY from_ns, key LIMIT ?`,
     )
     .all(FAULTS_MAX) as (Omit<FaultRow, 'targets' | 'parameters'> & {

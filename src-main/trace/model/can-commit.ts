@@ -1,0 +1,36 @@
+/** The one definition of whether a leader can commit. The trace, the experiments and the window all use it. */
+import type { Configuration, NodeId, Term } from '../../consensus/replica.ts';
+import { linkName } from './faults/links.ts';
+import { stopsLink, type RecordedEffect } from './faults/stopping.ts';
+import { suffice } from './quorums.ts';
+
+export interface CommitConditions {
+  /** The term of a node that is running; undefined if it is down, paused or unknown. */
+  termIfRunning(node: NodeId): Term | undefined;
+  readonly faults: readonly (RecordedEffect & { readonly targets: readonly string[] })[];
+  /** The leader's own configuration, if it is known. */
+  readonly configuration: Pick<Configuration, 'voters' | 'outgoing'> | null | undefined;
+  /** All of these vote if the configuration is unknown. */
+  readonly nodes: readonly NodeId[];
+  /** How many voters, including the leader, must store an entry; 0 means a majority. */
+  readonly quorum: number;
+}
+
+const ENTRIES = ['AppendEntries', 'Accept'];
+const REPLIES = ['AppendEntriesReply', 'Accepted'];
+
+/** A leader can commit if it is running and exchanges entries and replies with a quorum of running voters whose terms are not above its own. */
+export function canCommit(leader: NodeId, conditions: CommitConditions): boolean {
+  const { faults, configuration, nodes, quorum } = conditions;
+  const term = conditions.termIfRunning(leader);
+  if (term === undefined) return false;
+  const isStopped = (link: string, types: readonly string[]): boolean =>
+    faults.some((fault) => fault.targets.includes(link) && stopsLink(fault, types));
+  const reaches = (node: NodeId): boolean =>
+    node === leader ||
+    ((conditions.termIfRunning(node) ?? Infinity) <= term &&
+      !isStopped(linkName(leader, node), ENTRIES) &&
+      !isStopped(linkName(node, leader), REPLIES));
+  if (configuration && configuration.voters.length > 0) return suffice(configuration, quorum, reaches);
+  return nodes.length === 0 || suffice({ voters: nodes, outgoing: [] }, quorum, reaches);
+}

@@ -1,0 +1,119 @@
+/** Seeded runs whose faults strike in the very nanosecond of an election or a commit. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { Readings } from '../../../src-main/experiments/measures/measures.ts';
+import { randomStream } from '../../../src-main/node/random.ts';
+import { beginningOf } from '../../../src-main/scenarios/beginning.ts';
+import { runHeader } from '../../../src-main/scenarios/header.ts';
+import { runSimulated } from '../../../src-main/scenarios/run-simulated.ts';
+import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
+import { StagedRun } from '../../../src-main/scenarios/staged-run.ts';
+import { eventId, type TraceEvent } from '../../../src-main/trace/model/events.ts';
+import { openTrace } from '../../../src-main/trace/reader/open.ts';
+import { readAllEvents } from '../../../src-main/trace/reader/rows.ts';
+import { openDatabase } from '../../../src-main/trace/sqlite.ts';
+import { electionFigures } from '../../../src-renderer/components/charts/series.ts';
+import { cutOffLeaders } from '../../../src-renderer/features/faults/sides-store.ts';
+import { sized } from '../../full-size.ts';
+import { expectSqlToAgree } from '../trace/independent-sql.ts';
+
+const FAULTS = [
+  'kill: $old',
+  'pause: $old',
+  'stop: $old',
+  'partition: { isolate: $old }',
+  'partition: { oneWay: { from: followers, to: $old } }',
+  'loss: { on: all, share: 1 }',
+  'hold: { on: all }',
+];
+
+/** The first fault follows the first election at once, and each later one an election or a commit. */
+function scenarioText(seed: number): string {
+  const random = randomStream(seed);
+  const pick = <T>(choices: readonly T[]): T => choices[Math.floor(random() * choices.length)]!;
+  const steps = [0, 1, 2].flatMap((round) => {
+    const fault = pick(FAULTS);
+    const isReplaced = !/loss|hold|oneWay/.test(fault) && random() < 0.7;
+    const committed = `wait: entry ${round * 30 + 8} committed on leader`;
+    return [
+      ...(random() < 0.5 ? [committed] : []),
+      'let: { $old: leader }',
+      fault,
+      isReplaced ? 'wait: leader elected' : `{ after: ${pick([20, 100])}ms, say: Healing }`,
+      'heal: all',
+      'wait: a leader',
+    ];
+  });
+  return `format: quorum-lab/scenario
+version: 1
+title: Instant faults
+cluster: { nodes: ${pick([3, 5])}, profile: raft-paper }
+workload: { clients: 2, perSecond: 100 }
+steps:
+${[...steps, '{ after: 700ms, end: run }'].map((step) => `  - ${step}`).join('\n')}
+`;
+}
+
+it.each(Array.from({ length: sized(6, 200) }, (_, at) => at + 1))(
+  'seed %i: the trace keeps the order of events, and everything agrees on leaderless time',
+  async (seed) => {
+    const folder = mkdtempSync(path.join(tmpdir(), 'instant-faults-'));
+    onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+    const text = scenarioText(seed);
+    const scenario = parseScenario('instant.yaml', text);
+    const { protocol, options } = beginningOf(scenario, { protocol: seed % 3 === 0 ? 'paxos' : 'raft' });
+    const { profile, nodes } = scenario.cluster;
+    const header = runHeader({
+      title: scenario.title,
+      protocol,
+      profile,
+      options,
+      nodes,
+      seed,
+      scenario: text,
+    });
+    const traceFile = path.join(folder, 'run.qlab');
+
+    // As `lab run` does.
+    const result = await runSimulated({ scenario, header, options, folder, traceFile });
+    expect(result).toMatchObject({ failure: null, findings: [] });
+    const periods = expectSqlToAgree(traceFile);
+    const lengthsMs = periods.map(({ from_ns, to_ns }) => (to_ns === null ? null : (to_ns - from_ns) / 1e6));
+    expect(result.leaderless.map(({ ms }) => ms)).toEqual(lengthsMs);
+    expect(Math.max(...lengthsMs.map(Number))).toBeGreaterThan(15);
+
+    // As an experiment does: from the events as they happen.
+    const happened: TraceEvent[] = [];
+    const plan = { scenario, nodes: header.nodes, protocol, options, seed };
+    await new StagedRun(plan, (event) => happened.push(event)).perform();
+    const readings = new Readings(['leaderless'], options);
+    for (const event of happened) if (readings.kinds.has(event.kind)) readings.feed(event);
+    const database = openDatabase(traceFile, { readonly: true });
+    const measured = readings.read(database)['leaderless'];
+    expect([...readAllEvents(database)].map(eventId)).toEqual(happened.map(eventId));
+    database.close();
+
+    // As the window does.
+    const trace = openTrace(traceFile);
+    const { leaderless } = trace.query('leaderless', {});
+    const { elections } = trace.query('elections', {});
+    const lastLossNs = leaderless.at(-1)!.fromNs;
+    const faultNs = trace.query('faults', {}).faults.findLast(({ fromNs }) => fromNs <= lastLossNs)!.fromNs;
+    expect(measured).toBe(lengthsMs[leaderless.findIndex(({ fromNs }) => fromNs >= faultNs)]);
+    for (const [at, period] of leaderless.entries()) {
+      expect(electionFigures(elections, [period]).medianLeaderlessMs).toBeCloseTo(lengthsMs[at]!, 6);
+      const able = (atNs: number) => {
+        const { nodes, faults } = trace.query('stateAt', { atNs });
+        const cutOff = cutOffLeaders(nodes, faults, 0);
+        return nodes.filter(
+          ({ id, role, status }) => role === 'leader' && status === 'running' && !cutOff.has(id),
+        );
+      };
+      // Starting and stopping a process takes a few events.
+      if (period.toNs! - period.fromNs > 1e6) expect(able(period.fromNs + 100), `period ${at}`).toEqual([]);
+    }
+    trace.close();
+  },
+);
