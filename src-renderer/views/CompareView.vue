@@ -17,6 +17,7 @@ import DivergenceBar from '../features/compare/DivergenceBar.vue';
 import type { Side } from '../features/compare/linked-sides.ts';
 import LinkedSides from '../features/compare/LinkedSides.vue';
 import OtherRun from '../features/compare/OtherRun.vue';
+import { setupWarning } from '../features/compare/setup-warning.ts';
 import { useOtherRunStore } from '../stores/other-run.ts';
 import { useRunStore } from '../stores/run.ts';
 import { useRunsStore } from '../stores/runs.ts';
@@ -42,6 +43,7 @@ const titleOf = (side: Side): string =>
   runs.byId.get(ids.value?.[side] ?? '')?.title ?? both.value?.[side].info.title ?? 'Opening…';
 const startedAt = (side: Side): string => both.value?.[side].info.startedAt ?? '';
 const gaps = computed(() => both.value !== null && both.value.a.info.gaps + both.value.b.info.gaps > 0);
+const warning = computed(() => both.value && setupWarning(both.value.a.info, both.value.b.info));
 
 /** Both stand on the screen and know what they are aligned at. */
 const linked = computed(() => {
@@ -138,6 +140,14 @@ const partings = computed({
     <div class="flex h-full min-h-0 flex-col overflow-y-auto">
       <p v-if="error" class="border-b border-line px-3.5 py-2 text-fault" role="alert">
         The runs cannot be compared: {{ error }}
+      </p>
+      <p
+        v-if="warning"
+        class="border-b border-line px-3.5 py-2 wrap-anywhere text-fault"
+        role="note"
+        data-testid="setup-warning"
+      >
+        {{ warning }}
       </p>
       <DivergenceBar
         :divergence="divergence"

@@ -28,6 +28,7 @@ import {
 import type { FiguresRow, RunInFigures } from '../../../src-renderer/features/compare/figures-table.ts';
 import { linkSides } from '../../../src-renderer/features/compare/linked-sides.ts';
 import type { Side } from '../../../src-renderer/features/compare/linked-sides.ts';
+import { setupWarning } from '../../../src-renderer/features/compare/setup-warning.ts';
 import { readPlace, usePlaceStore, writePlace } from '../../../src-renderer/features/places/place-store.ts';
 import { useOtherRunStore } from '../../../src-renderer/stores/other-run.ts';
 import { useRunStore } from '../../../src-renderer/stores/run.ts';
@@ -248,6 +249,31 @@ describe('two timelines that are linked', () => {
     both.b.cursor.seek(0);
     await nextTick();
     expect(both.a.cursor.atNs).toBe(420);
+  });
+});
+
+describe('the warning about different setups', () => {
+  const here = { machine: { os: 'Linux', cpu: 'Small', cores: 2 }, options: {}, profile: 'workshop' };
+  const there = { ...here, machine: { os: 'Linux', cpu: 'Large', cores: 16 } };
+
+  it('names both machines', () => {
+    expect(setupWarning(here, there)).toMatch(
+      /different machines.* A: 2 × Small, Linux\. B: 16 × Large, Linux\.$/,
+    );
+  });
+
+  it('names both engines', () => {
+    expect(setupWarning({ ...here, simulated: {} }, here)).toMatch(
+      /different engines.*A ran in the simulation, and B ran on real processes\.$/,
+    );
+    expect(setupWarning(here, { ...here, options: { imported: { format: 'server-logs' } } })).toContain(
+      'B was imported',
+    );
+  });
+
+  it('is absent for one machine, and for two simulations on any machines', () => {
+    expect(setupWarning(here, here)).toBeNull();
+    expect(setupWarning({ ...here, simulated: {} }, { ...there, simulated: {} })).toBeNull();
   });
 });
 

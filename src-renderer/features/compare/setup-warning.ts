@@ -1,0 +1,32 @@
+/** Warns when two runs were made in ways that make their times incomparable. Pure. */
+import { importedFrom } from '../../../src-main/api/index.ts';
+import type { TraceInfo } from '../../../src-main/api/index.ts';
+
+type Setup = Pick<TraceInfo, 'machine' | 'options' | 'profile' | 'simulated'>;
+
+const ENGINES = {
+  simulation: 'ran in the simulation',
+  process: 'ran on real processes',
+  import: 'was imported',
+} as const;
+
+function engineOf({ options, profile, simulated }: Setup): keyof typeof ENGINES {
+  if (importedFrom(options) !== undefined) return 'import';
+  // Traces of random schedules have only the profile to show that they were simulated.
+  return simulated !== undefined || profile === 'simulation' ? 'simulation' : 'process';
+}
+
+function machineOf({ machine: { os, cpu, cores } }: Setup): string {
+  return `${cores} × ${cpu}, ${os}`;
+}
+
+/** Null if both runs used the same engine and machine. The machine does not matter in the simulation, where time is virtual. */
+export function setupWarning(a: Setup, b: Setup): string | null {
+  const [engine, otherEngine] = [engineOf(a), engineOf(b)];
+  if (engine !== otherEngine)
+    return `These runs come from different engines, so their times are not comparable: A ${ENGINES[engine]}, and B ${ENGINES[otherEngine]}.`;
+  if (engine === 'import')
+    return 'Both runs were imported. They may come from different machines, which affects their times.';
+  if (engine === 'simulation' || machineOf(a) === machineOf(b)) return null;
+  return `These runs come from different machines, which affects their times. A: ${machineOf(a)}. B: ${machineOf(b)}.`;
+}
