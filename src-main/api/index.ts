@@ -42,6 +42,7 @@ export type { ExplainedOperation, Explanation } from '../checks/model/linearizab
 export { LINEARIZABILITY, RULE_BOOK, ruleIn, rulesOf } from '../checks/model/rule-book.ts';
 export type { RuleText } from '../checks/model/rule-book.ts';
 export { stalenessText } from '../checks/model/staleness.ts';
+export { effectSize } from '../experiments/model/effect-size.ts';
 export * from '../experiments/model/results.ts';
 export { ascending, quantile } from '../experiments/statistics/quantiles.ts';
 export type { Configuration, ProgressState, ReadMode } from '../consensus/replica.ts';

@@ -1,5 +1,6 @@
 /** What came out of an experiment, as text for a terminal. */
 import { MEASURES } from '../experiments/measures/measures.ts';
+import { effectSize } from '../experiments/model/effect-size.ts';
 import { SPLITS_EXPECTED } from '../experiments/model/results.ts';
 import type { FigureInterval, NoiseFigures } from '../experiments/model/results.ts';
 import type { Experiment } from '../experiments/trials/experiment.ts';
@@ -70,18 +71,21 @@ function intervals({ measures, quantiles }: Experiment, byPoint: ByPoint): strin
 /** For people who have never heard of either test. */
 function comparisons({ measures, points }: Experiment, reference: number, byPoint: ByPoint): string {
   const [first = ''] = measures;
-  const isTime = MEASURES.get(first)?.unit === 'ms';
+  const unit = MEASURES.get(first)?.unit ?? 'count';
+  const isTime = unit === 'ms';
   const larger = isTime ? 'longer' : 'more';
   const there = Object.entries(points[reference]?.labels ?? {}).map(([name, label]) => `${name} ${label}`);
-  const rows = byPoint([larger, 'p', 'distance', 'p'], ({ figures: found }) => {
+  const rows = byPoint(['trials', 'median', larger, 'p', 'distance', 'p'], ({ trials, figures: found }) => {
     const comparison = found[first]?.comparison ?? null;
-    if (comparison === null) return ['-', '-', '-', '-'];
+    if (comparison === null) return [trials, '-', '-', '-', '-', '-'];
     const { larger: share, largerP, distance, distanceP } = comparison;
-    return [inPercent(share), chance(largerP), distance.toFixed(2), chance(distanceP)];
+    const effect = effectSize(comparison, unit === 'count' ? '' : unit) ?? '-';
+    return [trials, effect, inPercent(share), chance(largerP), distance.toFixed(2), chance(distanceP)];
   });
   return [
     `Compared with ${there.join(', ')}:`,
     rows,
+    'median: the difference between the medians, which is the size of the effect. A small p does not mean a large effect.',
     `${larger}: how likely a trial ${isTime ? 'takes longer' : 'has more'} than one of those (50 %: no difference). distance: the largest between`,
     'the two distribution functions (0 to 1). p: how often chance alone would show as much; below 0.05 it is hardly chance.',
     'In the simulation all points share their luck, so p is an upper bound there.',

@@ -104,7 +104,7 @@ inWindow('browser', 'a question', (open) => {
     await page
       .getByTestId('conclusion')
       .getByText(
-        /^It is quicker with 150–300 ms\. A trial takes longer with 150–155 ms than with 150–300 ms in \d+ of 100 cases; that is hardly chance/,
+        /^The median is [\d,]+ ms with 150–300 ms and [\d,]+ ms with 150–155 ms, a difference of \+[\d.,]+ ms \(\+[\d.,]+ %\)\. In 200 trials each, times tend to be longer with 150–155 ms \(p /,
       )
       .waitFor({ timeout: WAIT_MS });
     await page

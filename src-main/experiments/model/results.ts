@@ -73,7 +73,10 @@ export interface FigureInterval {
  * distribution differ so much; an upper bound in the simulation, where the same trial of every point has the same seed.
  */
 export interface Comparison {
-  /** How likely a trial here has the larger value of two, one from each point, ties counting half: 0.5 is no difference. The size of the effect. */
+  /** The median here and at the reference point; null if it falls on trials that were given up. */
+  readonly median: number | null;
+  readonly referenceMedian: number | null;
+  /** How likely a trial here has the larger value of two, one from each point, ties counting half: 0.5 is no difference. */
   readonly larger: number;
   /** By the test of Mann and Whitney. */
   readonly largerP: number;
@@ -94,7 +97,7 @@ export interface MeasureFigures {
   /** Where the median lies, with 95 % confidence. */
   readonly medianFrom: number | null;
   readonly medianTo: number | null;
-  /** Null at the reference point itself, and where one of the two shows nothing. */
+  /** Null at the reference point itself, if one of the two has no values, and until the experiment is complete. */
   readonly comparison: Comparison | null;
 }
 

@@ -13,6 +13,8 @@ import type { SavedResults } from './saved-results.ts';
 
 /** @param asked the point that others are compared with; if absent, the first one that has trials */
 export function outcomeOf(results: SavedResults, id: ResultsId, asked?: number): ResultsOutcome {
+  // Read first: the experiment may finish while its trials are being read.
+  const progress = results.summary(id);
   const { seed, text } = results.head;
   const said = experimentFields.parse(parse(text));
   const { description, measures, published } = said;
@@ -22,7 +24,9 @@ export function outcomeOf(results: SavedResults, id: ResultsId, asked?: number):
   const combinations = combinationsOf(said.grid ?? {});
   const read = (point: number): TrialResult[] => results.read(point, grid[point]?.counted ?? TRIALS_MAX);
   const reference = grid.length < 2 ? null : (asked ?? results.firstPoint);
-  const against = reference === null ? null : new Reference(read(reference), measures);
+  // A test that is repeated while the trials come in finds differences that are not there.
+  const against =
+    reference === null || progress.state !== 'complete' ? null : new Reference(read(reference), measures);
   const points = grid.flatMap(({ labels }, point): PointOutcome[] => {
     const trials = read(point);
     if (trials.length === 0) return [];
@@ -36,7 +40,7 @@ export function outcomeOf(results: SavedResults, id: ResultsId, asked?: number):
     return [{ point, ...summary, published: curve ?? null }];
   });
   return {
-    ...results.summary(id),
+    ...progress,
     ...{ description, seed, quantiles, points, reference, file: results.file },
     measures: measures.map(measureSummary),
     published: publishedBy === undefined ? null : { title: publishedBy.title, source: publishedBy.source },

@@ -1,6 +1,7 @@
 /** How the trials of one point differ from those of another, measure by measure. */
 import type { Comparison } from '../model/results.ts';
 import { kolmogorovSmirnov, mannWhitney } from '../statistics/distributions.ts';
+import { quantile } from '../statistics/quantiles.ts';
 import type { TrialResult } from './trial.ts';
 import { seenTo, valuesOf } from './values.ts';
 
@@ -12,6 +13,11 @@ interface Sample {
 
 function sampleOf(trials: readonly TrialResult[], measure: string): Sample {
   return { values: valuesOf(trials, measure), seenTo: seenTo(trials, measure) };
+}
+
+function medianOf({ values }: Sample): number | null {
+  const median = quantile(values, 0.5);
+  return Number.isFinite(median) ? median : null;
 }
 
 /** The trials that others are compared with. */
@@ -33,6 +39,7 @@ export class Reference {
     ) as [Float64Array, Float64Array];
     const { larger, chance: largerP } = mannWhitney(one, other);
     const { distance, chance: distanceP } = kolmogorovSmirnov(one, other);
-    return { larger, largerP, distance, distanceP };
+    const medians = { median: medianOf(here), referenceMedian: medianOf(there) };
+    return { ...medians, larger, largerP, distance, distanceP };
   }
 }

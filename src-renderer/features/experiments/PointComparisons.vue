@@ -1,6 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue';
+import { effectSize } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
+import { counted } from '../../wording/figures.ts';
 import { useOutcomeStore } from './outcome-store.ts';
 import { pointName, readChance } from './points.ts';
 
@@ -16,6 +18,7 @@ const rows = computed(() =>
     return [
       {
         ...{ point: point.point, name: pointName(point), larger: `${(larger * 100).toFixed(0)} %` },
+        effect: `median ${effectSize(comparison, store.unit) ?? 'unknown'}, ${counted(point.trials, 'trial')}`,
         ...{ largerP: readChance(largerP), distance: distance.toFixed(2), distanceP: readChance(distanceP) },
       },
     ];
@@ -35,7 +38,10 @@ const rows = computed(() =>
         </select>
       </label>
     </template>
-    <table class="table-plain [&_td]:px-1 [&_th]:px-1">
+    <p v-if="store.outcome?.state !== 'complete'" class="text-t2">
+      The comparison appears when all trials have finished.
+    </p>
+    <table v-else class="table-plain [&_td]:px-1 [&_th]:px-1">
       <thead>
         <tr>
           <th scope="col">{{ Object.keys(reference.labels).join(' · ') }}</th>
@@ -45,17 +51,20 @@ const rows = computed(() =>
           <th scope="col" class="text-right" title="By the test of Kolmogorov and Smirnov">p</th>
         </tr>
       </thead>
-      <tbody>
-        <tr v-for="row in rows" :key="row.point" class="hover:bg-s2">
+      <tbody v-for="row in rows" :key="row.point" class="hover:bg-s2">
+        <tr>
           <td class="mono">{{ row.name }}</td>
           <td class="mono text-right">{{ row.larger }}</td>
           <td class="mono text-right whitespace-nowrap">{{ row.largerP }}</td>
           <td class="mono text-right">{{ row.distance }}</td>
           <td class="mono text-right whitespace-nowrap">{{ row.distanceP }}</td>
         </tr>
+        <tr>
+          <td colspan="5" class="!border-0 !whitespace-normal text-small text-t2">{{ row.effect }}</td>
+        </tr>
       </tbody>
     </table>
-    <p class="mt-1.5 text-small text-t2">
+    <p v-if="rows.length > 0" class="mt-1.5 text-small text-t2">
       {{ isTime ? 'longer: how likely a trial takes longer' : 'more: how likely a trial has more' }} than one
       of {{ pointName(reference) }}; 50 % is no difference. distance: the largest between the two curves. p:
       how often chance alone would show as much; below 0.05 it is hardly chance. In the simulation all points

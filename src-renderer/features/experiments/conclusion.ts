@@ -1,38 +1,36 @@
-/** Two points beside each other in a sentence: which one takes longer, and whether that is more than chance. Pure. */
+/** The comparison of two points as text: the size of the difference, the number of trials, and its significance. Pure. */
+import { effectSize } from '../../../src-main/api/index.ts';
 import type { PointOutcome } from '../../../src-main/api/index.ts';
+import { count, counted } from '../../wording/figures.ts';
 import { pointTitle, readAmount, readChance } from './points.ts';
 
-/** Rarer than this, a difference is hardly chance. */
-const CHANCE_MAX = 0.05;
+const SIGNIFICANCE_LEVEL = 0.05;
 
-/** Null unless there are two of which one was compared with the other. */
+/** Null unless there are exactly two points and their comparison is complete. */
 export function conclusionOf(points: readonly PointOutcome[], measure: string, unit: string): string | null {
   const [one, other, ...more] = points;
   if (one === undefined || other === undefined || more.length > 0) return null;
-  const comparison = other.figures[measure]?.comparison ?? null;
+  const [reference, compared] = other.figures[measure]?.comparison ? [one, other] : [other, one];
+  const comparison = compared.figures[measure]?.comparison ?? null;
   if (comparison === null) return null;
-  const { larger, largerP } = comparison;
-  // Told from the side of the point that more trials say is the slower one.
-  const [slow, quick, share] = larger >= 0.5 ? [other, one, larger] : [one, other, 1 - larger];
+  const { median, referenceMedian, larger, largerP } = comparison;
+  const amount = (value: number): string => `${readAmount(value)} ${unit}`.trim();
+  const size =
+    median === null || referenceMedian === null
+      ? 'Too many trials were given up to compare the medians.'
+      : `The median is ${amount(referenceMedian)} with ${pointTitle(reference)} and ${amount(median)} with ${pointTitle(compared)}, a difference of ${effectSize(comparison, unit)}.`;
+  const trials =
+    reference.trials === compared.trials
+      ? `${counted(compared.trials, 'trial')} each`
+      : `${count(reference.trials)} and ${counted(compared.trials, 'trial')}`;
   const chance = readChance(largerP);
   const p = chance.startsWith('<') ? `p ${chance}` : `p = ${chance}`;
-  const longer = unit === '' ? 'A trial has more' : 'A trial takes longer';
-  const verdict = unit === 'ms' ? `It is quicker with ${pointTitle(quick)}. ` : '';
-  const said =
-    largerP < CHANCE_MAX
-      ? `${verdict}${longer} with ${pointTitle(slow)} than with ${pointTitle(quick)} in ${(share * 100).toFixed(0)} of 100 cases; that is hardly chance (${p}).`
-      : `These trials do not show a difference between ${pointTitle(one)} and ${pointTitle(other)} (${p}).`;
-  const named = [slow, quick];
-  return [said, mediansOf(named, measure, unit), splitsOf(named)].filter(Boolean).join(' ');
-}
-
-function mediansOf(points: readonly PointOutcome[], measure: string, unit: string): string {
-  const medians = points.map(({ figures }) => figures[measure]?.quantiles['p50'] ?? null);
-  if (medians.some((median) => median === null)) return '';
-  const told = points.map(
-    (point, at) => `${`${readAmount(medians[at] ?? 0)} ${unit}`.trim()} with ${pointTitle(point)}`,
-  );
-  return `Medians: ${told.join(', ')}.`;
+  const [high, low] = larger >= 0.5 ? [compared, reference] : [reference, compared];
+  const significance =
+    largerP < SIGNIFICANCE_LEVEL
+      ? `In ${trials}, ${unit === 'ms' ? 'times tend to be longer' : 'values tend to be higher'} with ${pointTitle(high)} (${p}).`
+      : `In ${trials}, the difference is not statistically significant (${p}).`;
+  return [size, significance, splitsOf([high, low])].filter(Boolean).join(' ');
 }
 
 /** More of them than that are why it takes longer. */

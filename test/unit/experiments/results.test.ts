@@ -1,8 +1,10 @@
 /** What windows are told of experiments, and that the queries beside the charts come to the same. */
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { describeOutcome } from '../../../src-main/cli/experiment-words.ts';
+import type { ResultsOutcome } from '../../../src-main/experiments/model/results.ts';
 import { answers } from '../../../src-main/experiments/results/answers.ts';
 import { folderOfResults } from '../../../src-main/experiments/results/folders.ts';
 import { runOrder } from '../../../src-main/experiments/results/run.ts';
@@ -64,6 +66,24 @@ function ask(sql: string, of = file): Record<string, unknown>[] {
   }
 }
 
+/** The outcome of a copy of the results that is marked as complete. */
+async function completeOutcome(reference?: number): Promise<ResultsOutcome> {
+  const id = 'complete/2026-01-02T03-04-05';
+  cpSync(path.dirname(file), path.join(root, id), { recursive: true });
+  try {
+    const results = ResultsFile.open(path.join(root, id, 'results.db'), experiment, {
+      text,
+      versions: {},
+      machine: {},
+    });
+    results.finish([8, 8]);
+    results.close();
+    return await answers.outcome(root, { id, ...(reference === undefined ? {} : { reference }) });
+  } finally {
+    rmSync(path.join(root, 'complete'), { recursive: true });
+  }
+}
+
 describe('results of experiments', () => {
   it('are listed with how far they have come, and what cannot be read with its reason', async () => {
     const results = await answers.results(root, {});
@@ -74,7 +94,7 @@ describe('results of experiments', () => {
   });
 
   it('have the figures that the command line prints', async () => {
-    const outcome = await answers.outcome(root, { id: ID });
+    const outcome = await completeOutcome();
     const results = ResultsFile.open(file, experiment, { text, versions: {}, machine: {} });
     const points = summarise(experiment, results);
     results.close();
@@ -151,9 +171,25 @@ measures: [election]
     rmSync(path.join(root, 'beside'), { recursive: true });
   }, 60_000);
 
+  it('are not compared until all trials have finished', async () => {
+    const { points } = await answers.outcome(root, { id: ID });
+    expect(points.map(({ trials, figures }) => [trials, figures['election']?.comparison])).toEqual([
+      [8, null],
+      [8, null],
+    ]);
+  });
+
+  it('are printed with the size of the effect and the number of trials', () => {
+    const results = ResultsFile.open(file, experiment, { text, versions: {}, machine: {} });
+    const printed = describeOutcome(experiment, { points: summarise(experiment, results), reference: 0 });
+    results.close();
+    expect(printed).toMatch(/^nodes +trials +median +longer +p/m);
+    expect(printed).toMatch(/^5 +8 +[+-][\d.]+ ms \([+-][\d.]+ %\) /m);
+  });
+
   it('are compared with the first point, or with the one that is asked for', async () => {
-    const first = await answers.outcome(root, { id: ID });
-    const second = await answers.outcome(root, { id: ID, reference: 1 });
+    const first = await completeOutcome();
+    const second = await completeOutcome(1);
     const larger = [first, second].map(({ reference, points }) => [
       reference,
       ...points.map(({ figures }) => figures['election']?.comparison?.larger ?? null),

@@ -310,19 +310,28 @@ describe('what came out of two points', () => {
     figures: {
       election: {
         ...{ quantiles: { p50 }, intervals: {}, max: 900, mean: 290, medianFrom: null, medianTo: null },
-        comparison: { larger: 0.6, largerP, distance: 0.4, distanceP: largerP },
+        comparison: {
+          median: p50,
+          referenceMedian: 170,
+          larger: 0.6,
+          largerP,
+          distance: 0.4,
+          distanceP: largerP,
+        },
       },
     },
   });
 
-  it('is said in a sentence, with whether it may be chance', () => {
+  it('states the size of the effect, the number of trials and the significance', () => {
     expect(conclusionOf([point, compared(252, 0.0001)], 'election', 'ms')).toBe(
-      'It is quicker with 150–300 ms. A trial takes longer with 150–155 ms than with 150–300 ms in 60 of 100 cases; that is hardly chance (p < 0.001). Medians: 252 ms with 150–155 ms, 170 ms with 150–300 ms.',
+      'The median is 170 ms with 150–300 ms and 252 ms with 150–155 ms, a difference of +82 ms (+48 %). In 3 trials each, times tend to be longer with 150–155 ms (p < 0.001).',
     );
-    expect(conclusionOf([point, compared(175, 0.4)], 'election', 'ms')).toMatch(
-      /^These trials do not show a difference between 150–300 ms and 150–155 ms \(p = 0\.400\)\./,
+    expect(conclusionOf([point, compared(171.7, 0.0001)], 'election', 'ms')).toContain('+1.7 ms (+1 %)');
+    expect(conclusionOf([{ ...compared(165, 0.4), trials: 8 }, point], 'election', 'ms')).toContain(
+      '-5 ms (-2.9 %). In 3 and 8 trials, the difference is not statistically significant (p = 0.400).',
     );
     expect(conclusionOf([point], 'election', 'ms')).toBeNull();
+    expect(conclusionOf([point, { ...point, point: 1 }], 'election', 'ms')).toBeNull();
   });
 
   it('can be taken along trial by trial, or says why not', async () => {

@@ -34,7 +34,13 @@ describe('the figures of a point', () => {
     expect(distance).toBeCloseTo(0.25, 12);
     expect(largerP).toBeLessThan(0.001);
     expect(distanceP).toBeLessThan(0.01);
-    expect(figures['splitVotes']?.comparison).toEqual({ larger: 0.5, largerP: 1, distance: 0, distanceP: 1 });
+    expect(figures['election']?.comparison).toMatchObject({ median: 75, referenceMedian: 50 });
+    expect(figures['splitVotes']?.comparison).toMatchObject({
+      larger: 0.5,
+      largerP: 1,
+      distance: 0,
+      distanceP: 1,
+    });
   });
 
   it('are compared as far as all trials were seen', () => {
