@@ -5,8 +5,8 @@ import { defineCommands } from '../commands/registry.ts';
 import type { ChartTable } from '../components/charts/chart-table.ts';
 import ChartFrame from '../components/charts/ChartFrame.vue';
 import FiguresTable from '../components/charts/FiguresTable.vue';
+import { operationSeries } from '../components/charts/operation-series.ts';
 import PhasesChart from '../components/charts/PhasesChart.vue';
-import { operationSeries } from '../components/charts/series.ts';
 import TimeChart from '../components/charts/TimeChart.vue';
 import ChoiceRow from '../components/ChoiceRow.vue';
 import CommandButton from '../components/CommandButton.vue';
@@ -24,7 +24,7 @@ import { useCursorStore } from '../stores/cursor.ts';
 import { useRunStore } from '../stores/run.ts';
 import { useTimelineStore } from '../stores/timeline.ts';
 import { electionSum } from '../wording/election-times.ts';
-import { count } from '../wording/figures.ts';
+import { count, span } from '../wording/figures.ts';
 import { formatMoment, formatMs } from '../wording/time.ts';
 import { tellsTimes } from '../wording/told-times.ts';
 
@@ -124,6 +124,16 @@ const operationsTable = computed<ChartTable>(() => ({
     go: () => cursor.seek(row.fromNs),
   })),
 }));
+const throughputTable = computed<ChartTable>(() => ({
+  columns: [
+    { name: 'from s', read: (s) => formatMoment(s * 1e9, 2) },
+    { name: 'acknowledged', read: count },
+    { name: 'per second' },
+  ],
+  rows: series.value.intervals.map(({ fromNs, acknowledged, perSecond }) => ({
+    cells: [fromNs / 1e9, acknowledged, perSecond],
+  })),
+}));
 const hasOperations = computed(
   () => (data.value?.whole?.invoked ?? 0) + (data.value?.whole?.acknowledged ?? 0) > 0,
 );
@@ -133,7 +143,7 @@ function latencyTick(ms: number): string {
   return rounded >= 1_000 ? `${rounded / 1_000} s` : `${rounded} ms`;
 }
 function rateTick(perSecond: number): string {
-  return perSecond >= 10_000 ? `${Math.round(perSecond / 1_000)}k` : count(Math.round(perSecond));
+  return perSecond >= 10_000 ? `${Math.round(perSecond / 1_000)}k` : count(perSecond);
 }
 
 const dispose = defineCommands([
@@ -265,21 +275,21 @@ onUnmounted(dispose);
         v-if="!asTable && hasOperations"
         class="min-h-40 flex-[2]"
         title="Throughput"
-        about="acknowledged operations a second"
-        :table="operationsTable"
+        :about="`acknowledged operations per second · averaged over ${span(series.intervalNs)}`"
+        :table="throughputTable"
         :as-table="false"
-        :sql="operationsSql(bucketNs)"
+        :sql="operationsSql(series.intervalNs)"
         :sql-of="OF"
         :file="file"
         :chart="throughputChart"
       >
         <TimeChart
           ref="throughputChart"
-          label="Acknowledged operations a second over time. The table has the figures."
+          label="Acknowledged operations per second over time. The table has the figures."
           :lines="throughputLines"
           :marks="marks"
           :format="rateTick"
-          quantity="acknowledged operations a second"
+          quantity="acknowledged operations per second"
         />
       </ChartFrame>
     </div>

@@ -9,8 +9,9 @@ import { useChart } from './chart.ts';
 import { curveLabels } from './curve-labels.ts';
 import type { ChartMarks } from './marks.ts';
 import { marksPlugin } from './marks.ts';
+import { isIsolated } from './operation-series.ts';
+import type { TimePoint } from './operation-series.ts';
 import { decadesAround } from './series.ts';
-import type { TimePoint } from './series.ts';
 
 /** Lines over the run's time, with faults and elections behind them and the shared cursor before them. Pressing seeks. */
 const props = defineProps<{
@@ -141,7 +142,7 @@ function update(chart: Chart<'line'>): void {
     borderColor: colour,
     backgroundColor: colour,
     borderWidth: 1.5 * scale,
-    pointRadius: 0,
+    pointRadius: points.map((_, at) => (isIsolated(points, at) ? 1.5 * scale : 0)),
     pointHitRadius: 0,
     spanGaps: false,
   }));

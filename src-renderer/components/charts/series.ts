@@ -1,36 +1,7 @@
-/** From a trace's buckets and elections to what the charts plot. Pure. */
+/** Summary numbers and axis ranges for the charts of a run. Pure. */
 import { ascending, quantile } from '../../../src-main/api/index.ts';
-import type { ElectionRow, LeaderlessRow, OperationBucket } from '../../../src-main/api/index.ts';
+import type { ElectionRow, LeaderlessRow } from '../../../src-main/api/index.ts';
 import { leaderlessTimes } from './subjects.ts';
-
-export interface TimePoint {
-  /** Middle of the bucket, seconds. */
-  readonly x: number;
-  /** null: a gap in the line. */
-  readonly y: number | null;
-}
-
-export interface OperationSeries {
-  readonly p50: TimePoint[];
-  readonly p99: TimePoint[];
-  /** Acknowledged operations a second. */
-  readonly perSecond: TimePoint[];
-}
-
-/** The last bucket counts only as far as the recording goes; one that has hardly begun is left out. */
-export function operationSeries(buckets: readonly OperationBucket[], endNs: number): OperationSeries {
-  const series: OperationSeries = { p50: [], p99: [], perSecond: [] };
-  for (const bucket of buckets) {
-    const width = bucket.toNs - bucket.fromNs;
-    const lengthNs = Math.min(bucket.toNs, endNs) - bucket.fromNs;
-    if (lengthNs < width * 0.5) continue;
-    const x = (bucket.fromNs + lengthNs / 2) / 1e9;
-    series.p50.push({ x, y: bucket.p50Ms });
-    series.p99.push({ x, y: bucket.p99Ms });
-    series.perSecond.push({ x, y: bucket.acknowledged / (lengthNs / 1e9) });
-  }
-  return series;
-}
 
 export interface LatencyFigures {
   readonly elections: number;

@@ -2,13 +2,14 @@
 import { Table2 } from '@lucide/vue';
 import { useDocumentVisibility, useElementSize } from '@vueuse/core';
 import { computed, onMounted, ref, useTemplateRef, watch } from 'vue';
+import { operationSeries } from '../../components/charts/operation-series.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
 import { useHistoryStore } from '../../stores/history.ts';
 import { faultTitle } from '../../wording/faults.ts';
 import { count, milliseconds } from '../../wording/figures.ts';
 import { formatMoment } from '../../wording/time.ts';
 import { useOperationWindow } from './operation-window.ts';
-import { drawStrip, perSecond } from './topology/strip.ts';
+import { drawStrip } from './topology/strip.ts';
 import type { FaultBand } from './topology/strip.ts';
 
 /** Throughput and 99th percentile of the last 30 s before the cursor, with what was broken behind them; drawn when figures change. */
@@ -25,7 +26,13 @@ const shown = useOperationWindow();
 const last = computed(
   () => shown.value.buckets.findLast((bucket) => bucket.toNs <= shown.value.atNs) ?? null,
 );
-const rate = computed(() => (last.value ? count(Math.round(perSecond(last.value))) : '0'));
+const series = computed(() => operationSeries(shown.value.buckets, shown.value.toNs));
+/** The rate in the last full interval before the cursor. */
+const rate = computed(() => {
+  const { intervals, intervalNs } = series.value;
+  const full = intervals.findLast(({ fromNs }) => fromNs + intervalNs <= shown.value.atNs);
+  return count(Math.round(full?.perSecond ?? 0));
+});
 const p99 = computed(() => (last.value && last.value.p99Ms !== null ? milliseconds(last.value.p99Ms) : '—'));
 const bands = computed<FaultBand[]>(() =>
   history.faults.map((fault) => ({
@@ -49,7 +56,7 @@ function draw(): void {
   if (element.width !== pixels.width) element.width = pixels.width;
   if (element.height !== pixels.height) element.height = pixels.height;
   context.setTransform(scale, 0, 0, scale, 0, 0);
-  const { fromNs, toNs, buckets } = shown.value;
+  const { fromNs, toNs } = shown.value;
   drawStrip(
     context,
     {
@@ -57,7 +64,7 @@ function draw(): void {
       fromNs,
       toNs,
       atNs: shown.value.atNs,
-      buckets,
+      series: series.value,
       bands: bands.value,
     },
     appearance.tokens,

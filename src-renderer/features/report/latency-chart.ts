@@ -1,7 +1,8 @@
 /** Latency and throughput over the run as one drawing of lines, which prints as sharply as text. */
 import type { ElectionRow, FaultRow, OperationBucket } from '../../../src-main/api/index.ts';
-import { decadesAround, operationSeries } from '../../components/charts/series.ts';
-import type { TimePoint } from '../../components/charts/series.ts';
+import { isIsolated, operationSeries } from '../../components/charts/operation-series.ts';
+import type { TimePoint } from '../../components/charts/operation-series.ts';
+import { decadesAround } from '../../components/charts/series.ts';
 import { count } from '../../wording/figures.ts';
 import { html } from './markup.ts';
 import type { Markup } from './markup.ts';
@@ -83,34 +84,30 @@ export function latencyChart({ buckets, elections, faults, endNs }: LatencyChart
   >
     <rect width="${WIDTH}" height="${HEIGHT}" fill="var(--s1)" />
     ${bands}${grid}${lines}
-    <path d="${pathOf(p50, x, latencyY)}" fill="none" stroke="var(--follower)" stroke-width="1.75" />
-    <path d="${pathOf(p99, x, latencyY)}" fill="none" stroke="var(--candidate)" stroke-width="1.75" />
-    <path d="${pathOf(perSecond, x, rateY)}" fill="none" stroke="var(--ok)" stroke-width="1.75" />
+    ${line(p50, x, latencyY, 'var(--follower)')}${line(p99, x, latencyY, 'var(--candidate)')}
+    ${line(perSecond, x, rateY, 'var(--ok)')}
     <path d="M${LEFT} ${RATE.bottom}H${RIGHT}" stroke="var(--line)" />
     <text x="${LEFT - 8}" y="${RATE.top + 4}" text-anchor="end">${count(Math.round(most))}/s</text>
     <text x="${LEFT - 8}" y="${RATE.bottom + 4}" text-anchor="end">0</text>
   </svg>`;
 }
 
-/** A line that breaks where nothing was acknowledged. */
-function pathOf(
+/** A line that breaks at its gaps, and a dot for each point between two gaps. */
+function line(
   points: readonly TimePoint[],
   x: (seconds: number) => number,
   y: (value: number) => number,
-): string {
+  colour: string,
+): Markup {
   let path = '';
-  let drawing = false;
-  for (const point of points) {
-    if (point.y === null) {
-      drawing = false;
-      continue;
-    }
-    path += `${drawing ? 'L' : 'M'}${place(x(point.x))} ${place(y(point.y))}`;
-    // A point between two gaps is a dot: a line of no length with a round end.
-    if (!drawing) path += 'h0.01';
-    drawing = true;
+  const dots: Markup[] = [];
+  for (const [at, point] of points.entries()) {
+    if (point.y === null) continue;
+    const [left, top] = [place(x(point.x)), place(y(point.y))];
+    if (isIsolated(points, at)) dots.push(html`<circle cx="${left}" cy="${top}" r="2" fill="${colour}" />`);
+    else path += `${typeof points[at - 1]?.y === 'number' ? 'L' : 'M'}${left} ${top}`;
   }
-  return path;
+  return html`<path d="${path}" fill="none" stroke="${colour}" stroke-width="1.75" />${dots}`;
 }
 
 /** A coordinate as short as a tenth of a pixel allows. */

@@ -1,14 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { csvFile, csvLine } from '../../../src-main/api/index.ts';
 import type { LeaderlessRow } from '../../../src-main/api/index.ts';
-import {
-  decadesAround,
-  electionFigures,
-  median,
-  operationSeries,
-} from '../../../src-renderer/components/charts/series.ts';
+import { isIsolated, operationSeries } from '../../../src-renderer/components/charts/operation-series.ts';
+import { decadesAround, electionFigures, median } from '../../../src-renderer/components/charts/series.ts';
 import { findElection, findFault } from '../../../src-renderer/drawing/spans.ts';
 import { momentOf } from '../../../src-renderer/features/latency/moments.ts';
+import { latencyChart } from '../../../src-renderer/features/report/latency-chart.ts';
 import { buckets, election, fault } from './timeline-rows.ts';
 
 describe('figures of a run', () => {
@@ -29,11 +26,46 @@ describe('figures of a run', () => {
 });
 
 describe('operations over time', () => {
-  it('count per second and leave gaps where nothing was acknowledged', () => {
+  it('count per second and place each value in the middle of its bucket', () => {
     const series = operationSeries(buckets([5, 0, 10]), 150e6);
     expect(series.perSecond.map(({ y }) => y)).toEqual([100, 0, 200]);
-    expect(series.p50.map(({ y }) => y)).toEqual([2, null, 2]);
+    expect(series.p50.map(({ y }) => y)).toEqual([2, 2]);
     expect(series.p50[0]?.x).toBeCloseTo(0.025);
+  });
+
+  /** Buckets of 50 ms for a client that is answered every `everyMs`, except during the outage. */
+  function steady(everyMs: number, seconds: number, outageMs = { from: 0, to: 0 }) {
+    const counts = new Array<number>(seconds * 20).fill(0);
+    for (let ms = 0; ms < seconds * 1_000; ms += everyMs) {
+      const at = Math.floor(ms / 50);
+      if (ms < outageMs.from || ms >= outageMs.to) counts[at] = (counts[at] ?? 0) + 1;
+    }
+    return operationSeries(buckets(counts), seconds * 1e9);
+  }
+
+  it.each([2_000, 200, 100, 93, 33, 7, 1])(
+    'show a steady load of one per %d ms as a level line',
+    (everyMs) => {
+      const { perSecond, p50 } = steady(everyMs, 90);
+      expect(perSecond.length).toBeGreaterThanOrEqual(8);
+      for (const { y } of perSecond) expect(Math.abs(((y ?? 0) * everyMs) / 1_000 - 1)).toBeLessThan(0.1);
+      expect(p50.some(({ y }) => y === null)).toBe(everyMs > 1_000);
+    },
+  );
+
+  it('still show an outage, as no throughput and as one break in the latency line', () => {
+    const { perSecond, p99 } = steady(100, 12, { from: 5_400, to: 7_200 });
+    expect(perSecond.filter(({ y }) => y === 0).map(({ x }) => x)).toEqual([6.5]);
+    expect(p99.filter(({ y }) => y === null)).toHaveLength(1);
+    expect(p99.filter(({ y }) => y !== null)).toHaveLength(102);
+  });
+
+  it('draw a bucket without neighbours as a dot, also in the report', () => {
+    const sparse = buckets([1, 1, 1, 0, 0, 0, 0, 0, 1]);
+    const { p50 } = operationSeries(sparse, 410e6);
+    expect(p50.map((_, at) => isIsolated(p50, at))).toEqual([false, false, false, false, true]);
+    const chart = latencyChart({ buckets: sparse, elections: [], faults: [], endNs: 410e6 });
+    expect(chart?.text.match(/<circle/g)).toHaveLength(2);
   });
 
   it('count the last bucket as far as the recording goes, and not at all when it has hardly begun', () => {

@@ -1,4 +1,6 @@
-import type { Nanoseconds, OperationBucket } from '../../../../src-main/api/index.ts';
+import type { Nanoseconds } from '../../../../src-main/api/index.ts';
+import { isIsolated } from '../../../components/charts/operation-series.ts';
+import type { OperationSeries, TimePoint } from '../../../components/charts/operation-series.ts';
 import type { Tokens } from '../../../drawing/tokens.ts';
 import type { Size } from './layout.ts';
 
@@ -16,19 +18,13 @@ export interface StripScene {
   toNs: Nanoseconds;
   /** The cursor; open bands end here. */
   atNs: Nanoseconds;
-  buckets: readonly OperationBucket[];
+  series: OperationSeries;
   bands: readonly FaultBand[];
-}
-
-/** Acknowledged operations a second. */
-export function perSecond(bucket: OperationBucket): number {
-  const s = (bucket.toNs - bucket.fromNs) / 1e9;
-  return s > 0 ? bucket.acknowledged / s : 0;
 }
 
 /** Two lines over one time axis: throughput above, the 99th percentile below; broken stretches as bands behind both. */
 export function drawStrip(context: CanvasRenderingContext2D, scene: StripScene, tokens: Tokens): void {
-  const { size, buckets } = scene;
+  const { size, series } = scene;
   const { colour, rem } = tokens;
   context.clearRect(0, 0, size.width, size.height);
   const x = (ns: Nanoseconds): number => ((ns - scene.fromNs) / (scene.toNs - scene.fromNs)) * size.width;
@@ -37,16 +33,9 @@ export function drawStrip(context: CanvasRenderingContext2D, scene: StripScene, 
   const pad = 0.25 * rem;
   const labels = scene.bands.length > 0 ? 0.875 * rem : 0;
   // By its root, or the burst after an outage would make the usual rate look like none.
-  const height = (bucket: OperationBucket): number => Math.sqrt(perSecond(bucket));
-  drawLine(context, buckets, x, height, { top: pad + labels, bottom: track - pad }, tokens.curve(1));
-  drawLine(
-    context,
-    buckets,
-    x,
-    (bucket) => bucket.p99Ms,
-    { top: track + pad, bottom: size.height - pad },
-    tokens.curve(2),
-  );
+  const rates = series.perSecond.map((point) => ({ ...point, y: Math.sqrt(point.y ?? 0) }));
+  drawLine(context, rates, x, { top: pad + labels, bottom: track - pad }, tokens.curve(1));
+  drawLine(context, series.p99, x, { top: track + pad, bottom: size.height - pad }, tokens.curve(2));
   context.lineWidth = 1;
   context.strokeStyle = colour.accent;
   const cursor = Math.min(size.width - 0.5, Math.round(x(scene.atNs)) + 0.5);
@@ -108,29 +97,23 @@ function drawBands(
 /** A null value interrupts the line: there was nothing to measure. */
 function drawLine(
   context: CanvasRenderingContext2D,
-  buckets: readonly OperationBucket[],
+  points: readonly TimePoint[],
   x: (ns: Nanoseconds) => number,
-  valueOf: (bucket: OperationBucket) => number | null,
   room: { top: number; bottom: number },
   colour: string,
 ): void {
-  const highest = Math.max(1e-9, ...buckets.map((bucket) => valueOf(bucket) ?? 0));
+  const highest = Math.max(1e-9, ...points.map(({ y }) => y ?? 0));
   context.strokeStyle = colour;
   context.lineWidth = 1.25;
   context.lineJoin = 'round';
   context.beginPath();
-  let drawing = false;
-  for (const bucket of buckets) {
-    const value = valueOf(bucket);
-    if (value === null) {
-      drawing = false;
-      continue;
-    }
-    const y = room.bottom - (value / highest) * (room.bottom - room.top);
-    const at = x((bucket.fromNs + bucket.toNs) / 2);
-    if (drawing) context.lineTo(at, y);
-    else context.moveTo(at, y);
-    drawing = true;
+  for (const [at, point] of points.entries()) {
+    if (point.y === null) continue;
+    const left = x(point.x * 1e9);
+    const top = room.bottom - (point.y / highest) * (room.bottom - room.top);
+    if (typeof points[at - 1]?.y === 'number') context.lineTo(left, top);
+    else context.moveTo(left, top);
+    if (isIsolated(points, at)) context.arc(left, top, 1, 0, 2 * Math.PI);
   }
   context.stroke();
 }

@@ -1,0 +1,120 @@
+/** Turns buckets of operations into the latency and throughput lines of the Latency view, the Cluster view and the report. Pure. */
+import type { OperationBucket } from '../../../src-main/api/index.ts';
+import { STEPS_NS } from '../../drawing/ticks.ts';
+import { median } from './series.ts';
+
+export interface TimePoint {
+  /** Seconds since the run began. */
+  readonly x: number;
+  /** null: a gap in the line. */
+  readonly y: number | null;
+}
+
+export interface ThroughputInterval {
+  readonly fromNs: number;
+  readonly toNs: number;
+  readonly acknowledged: number;
+  readonly perSecond: number;
+}
+
+export interface OperationSeries {
+  readonly p50: TimePoint[];
+  readonly p99: TimePoint[];
+  /** Acknowledged operations per second, one point for each of `intervals`. */
+  readonly perSecond: TimePoint[];
+  readonly intervals: ThroughputInterval[];
+  /** The width of a full interval: a multiple of the width of a bucket. */
+  readonly intervalNs: number;
+}
+
+const SECOND_NS = 1e9;
+/** With this many operations in an interval, one more or less changes the rate by only 5 %. */
+const OPERATIONS_PER_INTERVAL = 20;
+/** Enough for intervals of a second or more: wider ones would hide an outage, and clients' rates are usually whole numbers per second. */
+const OPERATIONS_PER_LONG_INTERVAL = 4;
+const INTERVALS_MIN = 8;
+/** A latency line breaks at a gap this many times as long as the usual one. */
+const GAP_FACTOR = 3;
+
+/** @param buckets of equal width, in order and without holes @param endNs where the recording ends */
+export function operationSeries(buckets: readonly OperationBucket[], endNs: number): OperationSeries {
+  const recorded = buckets.filter(({ fromNs }) => fromNs < endNs);
+  const served = recorded.filter(({ acknowledged }) => acknowledged > 0);
+  // For each bucket with operations, the time since the previous one.
+  const gaps = served.slice(1).map(({ fromNs, acknowledged }, at) => ({
+    ns: fromNs - (served[at]?.fromNs ?? 0),
+    acknowledged,
+  }));
+  const breakNs = Math.min(GAP_FACTOR * (median(gaps.map(({ ns }) => ns)) ?? 0), SECOND_NS);
+  const intervalNs = intervalWidth(recorded, median(gaps.map(({ ns, acknowledged }) => ns / acknowledged)));
+  const intervals = throughput(recorded, intervalNs, endNs);
+  return {
+    p50: latencyLine(served, 'p50Ms', breakNs, endNs),
+    p99: latencyLine(served, 'p99Ms', breakNs, endNs),
+    perSecond: intervals.map(({ fromNs, toNs, perSecond }) => ({ x: (fromNs + toNs) / 2e9, y: perSecond })),
+    intervals,
+    intervalNs,
+  };
+}
+
+/** Whether no line segment touches this point, so that it must be drawn as a dot. */
+export function isIsolated(points: readonly TimePoint[], at: number): boolean {
+  const hasValue = (position: number): boolean => typeof points[position]?.y === 'number';
+  return hasValue(at) && !hasValue(at - 1) && !hasValue(at + 1);
+}
+
+/** Under a light load many buckets are empty. The line continues across those, and breaks only at an unusually long gap. */
+function latencyLine(
+  served: readonly OperationBucket[],
+  percentile: 'p50Ms' | 'p99Ms',
+  breakNs: number,
+  endNs: number,
+): TimePoint[] {
+  return served.flatMap((bucket, at) => {
+    const point = { x: (bucket.fromNs + Math.min(bucket.toNs, endNs)) / 2e9, y: bucket[percentile] };
+    const before = served[at - 1];
+    const isBreak = before !== undefined && bucket.fromNs - before.toNs >= breakNs;
+    return isBreak ? [{ x: (before.toNs + bucket.fromNs) / 2e9, y: null }, point] : [point];
+  });
+}
+
+/**
+ * Counting in intervals that hold only one or two operations turns a steady load into a sawtooth, so the width follows the load.
+ *
+ * @param spacingNs the usual time between two acknowledgements; null if there are too few
+ */
+function intervalWidth(buckets: readonly OperationBucket[], spacingNs: number | null): number {
+  const [first] = buckets;
+  if (first === undefined) return SECOND_NS;
+  const bucketNs = first.toNs - first.fromNs;
+  if (spacingNs === null) return bucketNs;
+  const widestNs = (buckets.length * bucketNs) / INTERVALS_MIN;
+  const widths = [
+    bucketNs,
+    ...STEPS_NS.filter((ns) => ns > bucketNs && ns % bucketNs === 0 && ns <= widestNs),
+  ];
+  const isEnough = (ns: number): boolean =>
+    ns / spacingNs >= (ns >= SECOND_NS ? OPERATIONS_PER_LONG_INTERVAL : OPERATIONS_PER_INTERVAL);
+  return widths.find(isEnough) ?? Math.max(...widths);
+}
+
+/** An interval at either end counts only the time that was recorded, and is left out if that is less than half of it. */
+function throughput(
+  buckets: readonly OperationBucket[],
+  intervalNs: number,
+  endNs: number,
+): ThroughputInterval[] {
+  const sums = new Map<number, Omit<ThroughputInterval, 'perSecond'>>();
+  for (const { fromNs, toNs, acknowledged } of buckets) {
+    const position = Math.floor(fromNs / intervalNs);
+    const before = sums.get(position);
+    sums.set(position, {
+      fromNs: before?.fromNs ?? fromNs,
+      toNs: Math.min(toNs, endNs),
+      acknowledged: (before?.acknowledged ?? 0) + acknowledged,
+    });
+  }
+  return [...sums.values()]
+    .filter(({ fromNs, toNs }) => toNs - fromNs >= intervalNs / 2)
+    .map((sum) => ({ ...sum, perSecond: (sum.acknowledged * SECOND_NS) / (sum.toNs - sum.fromNs) }));
+}
