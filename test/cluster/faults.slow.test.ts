@@ -6,6 +6,9 @@ import type { RaftOptions } from '../../src-main/consensus/raft/options.ts';
 import type { RecordedCommand } from '../../src-main/trace/model/commands.ts';
 import type { Fault } from '../../src-main/trace/model/faults/fault.ts';
 import { allLinks } from '../../src-main/trace/model/faults/links.ts';
+import { openTrace } from '../../src-main/trace/reader/open.ts';
+import { expectCausalOrder } from '../unit/trace/causal-order.ts';
+import { expectSqlToAgree } from '../unit/trace/independent-sql.ts';
 import { startCluster, type TestCluster } from './a-cluster.ts';
 
 const NODES = ['n1', 'n2', 'n3'];
@@ -70,6 +73,17 @@ describe('faults of connections', () => {
     expect(down.some((reason) => reason.includes(`bad checksum: corrupt (${corrupt})`))).toBe(true);
     expect(down.some((reason) => reason === `inbound: reset (${reset})`)).toBe(true);
     await expectSound(test);
+    expectCausalOrder(test.traceFile);
+    expectSqlToAgree(test.traceFile);
+    const trace = openTrace(test.traceFile);
+    const { faults } = trace.query('faults', {});
+    trace.close();
+    expect(faults).toHaveLength(4);
+    for (const { fromNs, appliedNs, liftedNs, toNs } of faults) {
+      expect(appliedNs).toBeGreaterThan(fromNs);
+      expect(liftedNs).toBeGreaterThan(appliedNs!);
+      expect(toNs).toBeGreaterThan(liftedNs!);
+    }
   });
 
   it('leave a follower that hears nothing on a half-open connection to stand for election', async () => {

@@ -22,6 +22,7 @@ import { recorderToken } from '../../../src-main/runtime/liveness.ts';
 import { SCHEMA_VERSION } from '../../../src-main/trace/schema.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { migrateForeign } from '../../../src-main/trace/writer/migrate-foreign.ts';
+import { expectSqlToAgree } from './independent-sql.ts';
 
 const GOLDEN = resolve(import.meta.dirname, '../../golden/traces');
 
@@ -163,6 +164,29 @@ describe('a trace of version 2 whose recorder is at work', () => {
     database.exec("UPDATE run SET status = 'complete'");
     database.close();
     openTrace(file).close();
+  });
+});
+
+describe('a trace of version 5', () => {
+  it('whose leader was paused in the nanosecond of its election gets the right leaderless time, and keeps its events', () => {
+    copyFileSync(join(GOLDEN, 'v5.qlab'), file);
+    const rows = (sql: string): unknown[] => {
+      const database = openDatabase(file, { readonly: true });
+      const all = database.prepare(sql).all();
+      database.close();
+      return all;
+    };
+    const kept = [
+      'SELECT * FROM event',
+      'SELECT id, type, targets, parameters, from_ns, to_ns, event FROM fault',
+    ];
+    const before = kept.map(rows);
+    const length = 'SELECT round((to_ns - from_ns) / 1e6, 1) AS ms FROM leaderless';
+    expect(rows(length)).toEqual([{ ms: 3.7 }]);
+    openTrace(file).close();
+    expect(rows(length)).toEqual([{ ms: 183.1 }]);
+    expect(kept.map(rows)).toEqual(before);
+    expectSqlToAgree(file);
   });
 });
 

@@ -1,0 +1,42 @@
+import { afterAll, expect, it } from 'vitest';
+import { beginningOf } from '../../../../src-main/scenarios/beginning.ts';
+import { runHeader } from '../../../../src-main/scenarios/header.ts';
+import { recordSimulated } from '../../../../src-main/scenarios/run-simulated.ts';
+import { parseScenario } from '../../../../src-main/scenarios/scenario.ts';
+import { sized } from '../../../full-size.ts';
+import { expectCausalOrder } from '../causal-order.ts';
+import { Folder } from './exchanged.ts';
+
+const folder = new Folder();
+afterAll(() => folder.remove());
+
+const TEXT = `format: quorum-lab/scenario
+version: 1
+title: Each step follows at once
+cluster: { nodes: 3, profile: raft-paper }
+steps:
+  - kill: leader
+  - when: leader elected
+    restart: killed
+  - put: { key: a, value: b }
+  - stop: leader
+  - when: leader elected
+    end: run
+`;
+
+it.each(Array.from({ length: sized(3, 50) }, (_, at) => at + 1))(
+  'seed %i: no effect sorts before its cause in a trace, in its export, or after an import',
+  async (seed) => {
+    const scenario = parseScenario('at-once.yaml', TEXT);
+    const { options } = beginningOf(scenario);
+    const header = runHeader({ title: '', ...scenario.cluster, protocol: 'raft', options, seed });
+    const traceFile = folder.file('qlab');
+    await recordSimulated({ scenario, header, options, folder: folder.file('run'), traceFile });
+    const ids = expectCausalOrder(traceFile);
+
+    const lines = folder.exported(traceFile, 'ndjson').trimEnd().split('\n');
+    expect(lines.flatMap((line) => (JSON.parse(line) as { id?: string }).id ?? [])).toEqual(ids);
+    for (const format of ['ndjson', 'etcd-ndjson'] as const)
+      expectCausalOrder((await folder.imported(folder.exportedFile(traceFile, format))).out);
+  },
+);
