@@ -64,7 +64,6 @@ function storyOf(database: SqliteDatabase): Story {
 /** The window shows these one after the other while the sample plays, and begins at the first that shows a stretch. */
 function captionsOf(story: Story): [atNs: number, title: string, note: string][] {
   const { first, second, killedNs, restartedNs } = story;
-  const silentS = ((second.electedNs - killedNs) / 1e9).toFixed(1);
   return [
     [
       0,
@@ -84,7 +83,7 @@ function captionsOf(story: Story): [atNs: number, title: string, note: string][]
     [
       second.electedNs,
       `${second.leader} is the new leader`,
-      `After ${silentS} s of silence it asked for votes, and got ${second.votes} of 5.`,
+      `Its election timeout expired first. It asked for votes and got ${second.votes} of 5.`,
     ],
     [
       restartedNs,
