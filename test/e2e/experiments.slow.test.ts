@@ -66,7 +66,7 @@ inWindow('desktop', 'an experiment', (open) => {
     await page.getByRole('button', { name: '150-300 ms' }).press('Enter');
     await page.getByRole('button', { name: 'Done' }).press('Enter');
     await page
-      .getByRole('img', { name: /^Distribution of “Until another leader took office”: 2 curves/ })
+      .getByRole('img', { name: /^Distribution of “Detection \+ campaign”: 2 curves/ })
       .waitFor();
     await expectAccessible(page);
 

@@ -20,7 +20,7 @@ export interface ThroughputInterval {
 export interface OperationSeries {
   readonly p50: TimePoint[];
   readonly p99: TimePoint[];
-  /** Acknowledged operations per second, one point for each of `intervals`. */
+  /** Acknowledged operations per second, one point per bucket. All buckets of an interval have its rate, so the line shows steps. */
   readonly perSecond: TimePoint[];
   readonly intervals: ThroughputInterval[];
   /** The width of a full interval: a multiple of the width of a bucket. */
@@ -48,10 +48,16 @@ export function operationSeries(buckets: readonly OperationBucket[], endNs: numb
   const breakNs = Math.min(GAP_FACTOR * (median(gaps.map(({ ns }) => ns)) ?? 0), SECOND_NS);
   const intervalNs = intervalWidth(recorded, median(gaps.map(({ ns, acknowledged }) => ns / acknowledged)));
   const intervals = throughput(recorded, intervalNs, endNs);
+  const rates = new Map(
+    intervals.map(({ fromNs, perSecond }) => [Math.floor(fromNs / intervalNs), perSecond]),
+  );
   return {
     p50: latencyLine(served, 'p50Ms', breakNs, endNs),
     p99: latencyLine(served, 'p99Ms', breakNs, endNs),
-    perSecond: intervals.map(({ fromNs, toNs, perSecond }) => ({ x: (fromNs + toNs) / 2e9, y: perSecond })),
+    perSecond: recorded.flatMap((bucket) => {
+      const y = rates.get(Math.floor(bucket.fromNs / intervalNs));
+      return y === undefined ? [] : [{ x: middleOf(bucket, endNs), y }];
+    }),
     intervals,
     intervalNs,
   };
@@ -63,6 +69,11 @@ export function isIsolated(points: readonly TimePoint[], at: number): boolean {
   return hasValue(at) && !hasValue(at - 1) && !hasValue(at + 1);
 }
 
+/** In seconds. */
+function middleOf({ fromNs, toNs }: OperationBucket, endNs: number): number {
+  return (fromNs + Math.min(toNs, endNs)) / 2 / SECOND_NS;
+}
+
 /** Under a light load many buckets are empty. The line continues across those, and breaks only at an unusually long gap. */
 function latencyLine(
   served: readonly OperationBucket[],
@@ -71,7 +82,7 @@ function latencyLine(
   endNs: number,
 ): TimePoint[] {
   return served.flatMap((bucket, at) => {
-    const point = { x: (bucket.fromNs + Math.min(bucket.toNs, endNs)) / 2e9, y: bucket[percentile] };
+    const point = { x: middleOf(bucket, endNs), y: bucket[percentile] };
     const before = served[at - 1];
     const isBreak = before !== undefined && bucket.fromNs - before.toNs >= breakNs;
     return isBreak ? [{ x: (before.toNs + bucket.fromNs) / 2e9, y: null }, point] : [point];

@@ -46,8 +46,8 @@ describe('operations over time', () => {
   it.each([2_000, 200, 100, 93, 33, 7, 1])(
     'show a steady load of one per %d ms as a level line',
     (everyMs) => {
-      const { perSecond, p50 } = steady(everyMs, 90);
-      expect(perSecond.length).toBeGreaterThanOrEqual(8);
+      const { perSecond, intervals, p50 } = steady(everyMs, 90);
+      expect(intervals.length).toBeGreaterThanOrEqual(8);
       for (const { y } of perSecond) expect(Math.abs(((y ?? 0) * everyMs) / 1_000 - 1)).toBeLessThan(0.1);
       expect(p50.some(({ y }) => y === null)).toBe(everyMs > 1_000);
     },
@@ -55,7 +55,7 @@ describe('operations over time', () => {
 
   it('still show an outage, as no throughput and as one break in the latency line', () => {
     const { perSecond, p99 } = steady(100, 12, { from: 5_400, to: 7_200 });
-    expect(perSecond.filter(({ y }) => y === 0).map(({ x }) => x)).toEqual([6.5]);
+    expect(perSecond.filter(({ y }) => y === 0).map(({ x }) => Math.floor(x))).toEqual(new Array(20).fill(6));
     expect(p99.filter(({ y }) => y === null)).toHaveLength(1);
     expect(p99.filter(({ y }) => y !== null)).toHaveLength(102);
   });
