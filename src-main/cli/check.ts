@@ -10,7 +10,9 @@ import { ReaderProcess } from '../cluster/reader-process.ts';
 import { Reaper } from '../cluster/reaper.ts';
 import { writeFindings } from '../cluster/trace-writer.ts';
 import { spanText } from '../trace/model/amounts.ts';
+import { isClientHistory } from '../trace/model/coverage.ts';
 import { wordsOf } from '../trace/model/protocols.ts';
+import { outcomeOf } from '../trace/model/rule-outcome.ts';
 import { isOfEarlierVersion } from '../trace/reader/refusal.ts';
 import { INITIAL_OPTION, interpretationOf, modelOption, type ModelFlags } from './model-flags.ts';
 import { print, printJson, table, UsageError } from './output.ts';
@@ -71,9 +73,10 @@ async function keep(file: string, found: TraceCheck, reaper: Reaper): Promise<vo
   }
 }
 
-/** Unknown is never a pass. */
-function isClean({ rules, linearizability }: TraceCheck): boolean {
-  return linearizability.verdict === 'linearizable' && rules.every(({ verdict }) => verdict === 'holds');
+/** Unknown is never a pass. A client history makes no claim about the servers, so only its linearizability counts. */
+function isClean({ rules, linearizability, coverage }: TraceCheck): boolean {
+  const areRulesKept = isClientHistory(coverage) || rules.every(({ verdict }) => verdict === 'holds');
+  return linearizability.verdict === 'linearizable' && areRulesKept;
 }
 
 function inWords({
@@ -88,8 +91,12 @@ function inWords({
   const { verdict, model, keys, operations, reason, explanation } = linearizability;
   const rows = [
     ['rule', 'verdict', 'checked'],
-    ...rules.map((rule) => [rule.id, rule.verdict, rule.checked]),
-    ['linearizability', verdict, operations],
+    ...rules.map((rule) => [rule.id, outcomeOf(rule), rule.checked]),
+    [
+      'linearizability',
+      verdict === 'linearizable' && operations === 0 ? 'not exercised' : verdict,
+      operations,
+    ],
   ];
   const findings = rules
     .flatMap((rule) => rule.findings)

@@ -6,6 +6,7 @@ import type { BallotCount } from '../trace/model/ballots.ts';
 import { cellOf } from '../trace/model/protocol-words.ts';
 import { wordsOf } from '../trace/model/protocols.ts';
 import { table } from './output.ts';
+import { countOutcomes } from '../trace/model/rule-outcome.ts';
 
 export function resultInWords(scenario: Scenario, result: ScenarioResult): string {
   const { operations, messages, trace, findings } = result;
@@ -97,11 +98,11 @@ function expectationWords({ expectations }: ScenarioResult): string[] {
 }
 
 function rulesWords({ rules }: ScenarioResult): string {
-  const count = (wanted: string): number => rules.filter(({ verdict }) => verdict === wanted).length;
+  const { holds, violated, 'not exercised': idle } = countOutcomes(rules);
   const doubts = rules.flatMap(({ id, verdict, reason }) =>
     verdict === 'unknown' ? [`${id}: ${reason ?? 'not everything could be seen'}`] : [],
   );
-  const counts = `${count('holds')} hold, ${count('violated')} violated, ${doubts.length} unknown`;
+  const counts = `${holds} hold, ${idle > 0 ? `${idle} not exercised, ` : ''}${violated} violated, ${doubts.length} unknown`;
   return doubts.length === 0 ? counts : `${counts} (${doubts.join('; ')})`;
 }
 

@@ -16,6 +16,8 @@ import { nobodyLeads, wordsOf } from '../trace/model/protocols.ts';
 import { appliedOf, toldIndex } from '../trace/model/state.ts';
 import { addExport, addImport } from './trace-exchange.ts';
 import { print, printJson, progress, table, UsageError, wholeNumber } from './output.ts';
+import { measureText, type RunMeasure } from '../trace/model/certainty.ts';
+import { coverageNotes, isClientHistory } from '../trace/model/coverage.ts';
 
 export function addTrace(program: Command, finish: (code: number) => void): void {
   const trace = program.command('trace').description('Look into a trace file.');
@@ -198,23 +200,28 @@ async function info(file: string, reader: ReaderProcess, verified: Verified, jso
     });
     return;
   }
+  const { coverage } = found;
+  const shown = (measure: RunMeasure, value: number): string => measureText(measure, coverage, value);
   print(
     table([
       ['title', found.title],
       ['run', found.runId],
       ['status', found.statusReason === null ? found.status : `${found.status}: ${found.statusReason}`],
       ['started', found.startedAt],
-      ['duration', `${(found.durationNs / 1e9).toFixed(3)} s`],
+      ['duration', measureText('duration', coverage, found.durationNs, (ns) => `${(ns / 1e9).toFixed(3)} s`)],
       [
         'cluster',
-        `${found.nodes.length} nodes, ${found.protocol}, profile ${found.profile}${found.machine.cores === 0 ? '' : `, seed ${found.seed}`}`,
+        isClientHistory(coverage)
+          ? 'unknown'
+          : `${found.nodes.length} nodes, ${found.protocol}, profile ${found.profile}${coverage.setup === 'none' ? '' : `, seed ${found.seed}`}`,
       ],
+      ...coverageNotes(coverage).map((note, at) => [at === 0 ? 'coverage' : '', note]),
       ...(found.forgotten.length > 0 ? [['kept', 'only windows around findings']] : []),
       ['events', `${found.events}, ${found.gaps} gaps`],
-      ['messages', `${found.messages}`],
-      ['operations', `${found.operations}`],
-      ...(nobodyLeads(found.protocol) ? [] : [['elections', `${found.elections}`]]),
-      ['faults', `${found.faults}`],
+      ['messages', shown('messages', found.messages)],
+      ['operations', shown('operations', found.operations)],
+      ...(nobodyLeads(found.protocol) ? [] : [['elections', shown('elections', found.elections)]]),
+      ['faults', shown('faults', found.faults)],
       ['schema', `version ${found.schemaVersion}`],
       [
         'verified',

@@ -76,12 +76,7 @@ export class LiveChecking {
     const { rules, behindMs } = this.#standing;
     const silentMs = performance.now() - this.#heardMs;
     return {
-      rules: rules.map(({ rule: id, verdict, checked, violations }) => ({
-        id,
-        verdict,
-        checked,
-        violations,
-      })),
+      rules: rules.map(({ rule: id, ...standing }) => ({ id, ...standing })),
       findings,
       ...cluster,
       behindMs: behindMs + (silentMs > WORD_MS_MAX ? Math.round(silentMs) : 0),

@@ -90,8 +90,9 @@ export class Run {
     this.recording = untraced ? undefined : this.#newRecording(spoolFolder);
     if (config.checked === true && !untraced) {
       const { clientSessions } = config.options;
+      const { protocol, coverage } = config.header;
       this.checking = new LiveChecking(
-        { spoolFolder, facts: { protocol: protocolIdOf(config.header.protocol), clientSessions } },
+        { spoolFolder, facts: { protocol: protocolIdOf(protocol), clientSessions, coverage } },
         this.#reaper,
         (findings) => this.#found(findings),
         (untilNs) => this.recording?.checked(untilNs),

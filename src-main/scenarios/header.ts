@@ -5,6 +5,7 @@ import { labVersion } from '../runtime/version.ts';
 import type { NodeId } from '../consensus/replica.ts';
 import type { ProtocolId, ProtocolOptions } from '../consensus/protocols.ts';
 import type { PlantedBug } from '../node/planted-bugs.ts';
+import { FULL_COVERAGE } from '../trace/model/coverage.ts';
 import type { RunHeader } from '../trace/trace-messages.ts';
 
 export interface HeaderPlan {
@@ -47,6 +48,7 @@ export function runHeader(plan: HeaderPlan): RunHeader {
     startedAt: new Date().toISOString(),
     scenario: plan.scenario ?? null,
     ...whereItRuns(),
+    coverage: FULL_COVERAGE,
   };
 }
 

@@ -1,5 +1,4 @@
 /** What the row of a run says of it, read from the trace's database. */
-import { importedFrom } from './model/imported.ts';
 import { quorumsIn, type Quorums } from './model/quorums.ts';
 import type { SqliteDatabase } from './sqlite.ts';
 
@@ -13,21 +12,16 @@ export function quorumsOf(database: SqliteDatabase): Quorums {
   return quorumsIn(optionsOf(database));
 }
 
-/** Whether it was made of the logs of its servers, which leave out most of what happened. */
-export function isFromLogs(database: SqliteDatabase): boolean {
-  return madeOf(database) === 'server-logs';
-}
-
-/** The format of the file that it was made of; undefined of a run that this lab recorded. */
-export function madeOf(database: SqliteDatabase): string | undefined {
-  return importedFrom(optionsOf(database));
-}
-
 /** Empty where they cannot be read. */
 export function optionsOf(database: SqliteDatabase): object {
+  return objectIn(database, 'options');
+}
+
+/** A JSON column of the run. Empty if it cannot be read. */
+export function objectIn(database: SqliteDatabase, column: 'options' | 'versions'): object {
   try {
-    const options: unknown = JSON.parse(String(database.prepare('SELECT options FROM run').pluck().get()));
-    return typeof options === 'object' && options !== null ? options : {};
+    const value: unknown = JSON.parse(String(database.prepare(`SELECT ${column} FROM run`).pluck().get()));
+    return typeof value === 'object' && value !== null ? value : {};
   } catch {
     return {};
   }

@@ -1,4 +1,5 @@
 /** What the tables of a trace and their columns say, beside the statements that make them. */
+import { ASPECTS } from './model/coverage.ts';
 interface TableWords {
   readonly says: string;
   /** Empty where the name says it all. */
@@ -32,6 +33,13 @@ export const TABLE_WORDS: Readonly<Record<string, TableWords>> = {
       messages: '',
       operations: '',
       gaps: '',
+    },
+  },
+  coverage: {
+    says: 'What the trace observed: one row per aspect of the run. See [Coverage](checks.md#what-does-a-trace-record).',
+    columns: {
+      aspect: `${ASPECTS.map((aspect) => `\`${aspect}\``).join(', ')} or \`times\``,
+      extent: '`full`, `partial` or `none`; for `times`: `exact`, `approximate` or `none`',
     },
   },
   event: {

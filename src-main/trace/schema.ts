@@ -31,6 +31,10 @@ export const STATEMENTS: readonly string[] = [
     operations INTEGER NOT NULL DEFAULT 0,
     gaps INTEGER NOT NULL DEFAULT 0
   )`,
+  `CREATE TABLE coverage (
+    aspect TEXT PRIMARY KEY,
+    extent TEXT NOT NULL
+  )`,
   `CREATE TABLE event (
     key INTEGER PRIMARY KEY,
     source TEXT NOT NULL,

@@ -1,5 +1,6 @@
 /** What the lab and the trace's two processes say to each other over IPC (`serialization: 'advanced'`). */
 import type { NodeId } from '../consensus/replica.ts';
+import type { Coverage } from './model/coverage.ts';
 import type { Nanoseconds, SourceId } from './model/events.ts';
 import type { RecordedSnapshot } from './model/live-snapshot.ts';
 import type { QueryName, QueryParams } from './model/queries.ts';
@@ -18,6 +19,8 @@ export interface RunHeader {
   scenario: string | null;
   versions: Record<string, string>;
   machine: { os: string; cpu: string; cores: number };
+  /** What the trace observes of the run. */
+  coverage: Coverage;
 }
 
 /** At which the recorder says `limit`: the run is to end in order, its trace is closed as truncated. */

@@ -1,6 +1,6 @@
 /** The tokens as canvas and charts use them: plain colours, fonts, and fills that text can be read on. */
-import { RAFT_WORDS } from '../../src-main/api/index.ts';
-import type { ProtocolWords } from '../../src-main/api/index.ts';
+import { FULL_COVERAGE, RAFT_WORDS } from '../../src-main/api/index.ts';
+import type { Coverage, ProtocolWords } from '../../src-main/api/index.ts';
 import { GREY, formatColour, legible, mix, parseColour } from './colour.ts';
 import type { Rgb } from './colour.ts';
 import type { ColourName, Tokens } from './tokens.ts';
@@ -19,6 +19,8 @@ export interface Palette extends Record<Exclude<ColourName, 'on-term'>, string> 
   readonly onTerm: string;
   /** How the protocol is spoken of whose run is painted: it has colours for its terms and names for its roles. */
   readonly words: ProtocolWords;
+  /** Decides whether a label shows a value, a lower bound or "unknown". */
+  readonly coverage: Coverage;
   term(term: number): TermFills;
   /** CSS font shorthands for `context.font`. */
   sans(px: number, weight?: number): string;
@@ -27,7 +29,11 @@ export interface Palette extends Record<Exclude<ColourName, 'on-term'>, string> 
 
 const TINT_SHARE = 0.44;
 
-export function makePalette(tokens: Tokens, words: ProtocolWords = RAFT_WORDS): Palette {
+export function makePalette(
+  tokens: Tokens,
+  words: ProtocolWords = RAFT_WORDS,
+  coverage: Coverage = FULL_COVERAGE,
+): Palette {
   const { 'on-term': onTerm, ...colours } = tokens.colour;
   const rgb = (text: string): Rgb => parseColour(text) ?? GREY;
   const inks = [rgb(onTerm), rgb(colours.t1)];
@@ -45,6 +51,7 @@ export function makePalette(tokens: Tokens, words: ProtocolWords = RAFT_WORDS): 
     ...colours,
     onTerm,
     words,
+    coverage,
     term: (term) => {
       const hue = tokens.term(words.hue(term));
       const fills = known.get(hue) ?? fillsOf(hue);

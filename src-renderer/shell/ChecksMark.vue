@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ShieldAlert, ShieldCheck } from '@lucide/vue';
 import { computed } from 'vue';
+import { countOutcomes } from '../../src-main/api/index.ts';
 import { runCommand } from '../commands/registry.ts';
 import { useChecksStore } from '../features/checks/checks-store.ts';
 import { counted } from '../wording/figures.ts';
@@ -15,9 +16,9 @@ const mark = computed(() => {
       text: counted(checks.violations, 'finding'),
     };
   if (checks.rules.length === 0) return null;
-  const unknown = checks.rules.filter(({ verdict }) => verdict === 'unknown').length;
+  const { holds, unknown } = countOutcomes(checks.rules);
   return unknown === 0
-    ? { icon: ShieldCheck, tone: 'text-ok', text: `${counted(checks.rules.length, 'check')} hold` }
+    ? { icon: ShieldCheck, tone: 'text-ok', text: counted(holds, 'check holds', 'checks hold') }
     : { icon: ShieldAlert, tone: 'text-leader', text: `${counted(unknown, 'check')} unknown` };
 });
 </script>

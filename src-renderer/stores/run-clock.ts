@@ -6,7 +6,7 @@ import { useRunStore } from './run.ts';
 export function useRunClock(): ComputedRef<(atNs: number) => string> {
   const run = useRunStore();
   return computed(() => {
-    const startedAt = run.isFromLogs ? run.info?.startedAt : undefined;
+    const startedAt = run.hasServerClocks ? run.info?.startedAt : undefined;
     if (startedAt === undefined) return (atNs) => RUN_SCALE.write(atNs, 3);
     const clock = wallScale(startedAt);
     return (atNs) => `${clock.write(atNs, 3)} UTC`;

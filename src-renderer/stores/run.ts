@@ -8,7 +8,7 @@ import type {
   RunId,
   TraceInfo,
 } from '../../src-main/api/index.ts';
-import { importedFrom, queryTrace, tellsOfClients, wordsOf } from '../../src-main/api/index.ts';
+import { FULL_COVERAGE, queryTrace, wordsOf } from '../../src-main/api/index.ts';
 import { useBridge } from './bridge.ts';
 import { useRunsStore } from './runs.ts';
 
@@ -28,10 +28,12 @@ export const useRunStore = defineStore('run', () => {
   const protocol = computed(() => info.value?.protocol ?? summary.value?.protocol ?? 'raft');
   /** What its protocol calls terms, votes and the like. */
   const words = computed(() => wordsOf(protocol.value));
-  /** Where it does not, figures of clients would be zeros that say nothing. */
-  const hasClients = computed(() => tellsOfClients(info.value?.options ?? {}));
-  /** It was made of the logs of its servers. */
-  const isFromLogs = computed(() => importedFrom(info.value?.options ?? {}) === 'server-logs');
+  /** What its trace observes. */
+  const coverage = computed(() => info.value?.coverage ?? FULL_COVERAGE);
+  /** Whether the trace records client operations. If not, their counts are zeros that mean nothing. */
+  const hasClients = computed(() => coverage.value.clients !== 'none');
+  /** Whether its times come from the clocks of servers. People look those up by the time of day. */
+  const hasServerClocks = computed(() => coverage.value.times === 'approximate');
   /** Its cluster runs now, started by this lab. */
   const live = computed(() => summary.value?.status === 'live');
   /** The live edge, or the length of the trace; nanoseconds. */
@@ -121,8 +123,9 @@ export const useRunStore = defineStore('run', () => {
     summary,
     protocol,
     words,
+    coverage,
     hasClients,
-    isFromLogs,
+    hasServerClocks,
     live,
     endNs,
     nodes,

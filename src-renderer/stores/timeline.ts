@@ -24,7 +24,7 @@ export const useTimelineStore = defineStore('timeline', () => {
   const chosenRuler = ref<RulerMode | null>(null);
   /** Logs of servers are held against other logs, which have nothing but the time of day. */
   const rulerMode = computed<RulerMode>({
-    get: () => chosenRuler.value ?? (run.isFromLogs ? 'wall' : 'absolute'),
+    get: () => chosenRuler.value ?? (run.hasServerClocks ? 'wall' : 'absolute'),
     set: (mode) => (chosenRuler.value = mode),
   });
   /** The moment that a relative ruler counts from; null: the cursor. */

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, onUnmounted, ref, useTemplateRef } from 'vue';
-import { leaderlessMs } from '../../src-main/api/index.ts';
+import type { RunMeasure } from '../../src-main/api/index.ts';
+import { certaintyOf, leaderlessMs, qualified } from '../../src-main/api/index.ts';
 import { defineCommands } from '../commands/registry.ts';
 import type { ChartTable } from '../components/charts/chart-table.ts';
 import ChartFrame from '../components/charts/ChartFrame.vue';
@@ -26,7 +27,6 @@ import { useTimelineStore } from '../stores/timeline.ts';
 import { electionSum } from '../wording/election-times.ts';
 import { count, span } from '../wording/figures.ts';
 import { formatMoment, formatMs } from '../wording/time.ts';
-import { tellsTimes } from '../wording/told-times.ts';
 
 /** How long elections and operations of this run took, and how that compares. */
 const run = useRunStore();
@@ -41,7 +41,6 @@ const asTable = computed(() => form.value === 'table');
 const file = computed(() => run.summary?.title ?? run.info?.title ?? 'run');
 const OF = 'the trace of this run (Hand over the run, as .qlab)';
 const elections = computed(() => data.value?.elections ?? []);
-const hasTimes = computed(() => tellsTimes(run.info));
 const colour = computed(() => appearance.tokens.colour);
 
 const electionChart = useTemplateRef('electionChart');
@@ -58,12 +57,17 @@ const bars = computed(() =>
     ...row,
     name: run.words.reign(row.leader, row.term),
     title: electionTitle(row, run.words),
-    sum: electionSum(row, run.words),
+    sum: electionSum(row, run.words, run.coverage),
   })),
 );
 function showElection(at: number): void {
   const election = elections.value[at];
   if (election) timeline.showElection(election);
+}
+/** An exact value stays a number. A bound or an unknown value becomes text, in the table and in its CSV file. */
+function cell(measure: RunMeasure, value: number | null, format = formatMs): string | number | null {
+  const certainty = certaintyOf(measure, run.coverage, value);
+  return certainty === 'exact' ? value : qualified(format(value ?? 0), certainty);
 }
 const electionsTable = computed<ChartTable>(() => ({
   columns: [
@@ -80,8 +84,17 @@ const electionsTable = computed<ChartTable>(() => ({
   ],
   rows: elections.value.map((row) => ({
     cells: [
-      ...[row.leader, row.term, row.electedNs / 1e9, leaderlessMs(row), row.detectionMs],
-      ...[row.campaignMs, row.firstCommitMs, row.downtimeMs, row.splitVotes],
+      ...[row.leader, row.term, row.electedNs / 1e9],
+      ...[
+        cell('leaderless', leaderlessMs(row)),
+        cell('detection', row.detectionMs),
+        cell('campaign', row.campaignMs),
+      ],
+      ...[
+        cell('firstCommit', row.firstCommitMs),
+        cell('downtime', row.downtimeMs),
+        cell('splitVotes', row.splitVotes, count),
+      ],
       ...[row.previousLeader, row.candidates.join(' '), row.voters.join(' ')],
     ],
     go: () => timeline.showElection(row),
@@ -186,14 +199,17 @@ onUnmounted(dispose);
       <p v-if="error" class="border-b border-line px-3.5 py-2 text-fault" role="alert">
         The trace did not answer: {{ error }}
       </p>
-      <p v-if="!hasTimes" class="border-b border-line px-3.5 py-2" role="note">
+      <p v-if="run.coverage.times === 'none'" class="border-b border-line px-3.5 py-2" role="note">
         The file that this run was made of tells no times. Its lines stand 1 ms apart here: the charts show
         their order, and not how long anything took.
       </p>
       <LatencyFigures :data="data" />
-      <p v-if="run.isFromLogs" class="border-b border-line px-3.5 py-2 text-t2">
-        Times are as the servers logged them. A leader that hung or was cut off counts as lost only from when
-        another stood for election, so its detection took longer than is shown.
+      <p
+        v-if="certaintyOf('detection', run.coverage) === 'at-least'"
+        class="border-b border-line px-3.5 py-2 text-t2"
+      >
+        This trace does not record every fault. A leader that hung or was cut off counts as lost only when
+        another node starts an election, so detection and leaderless times are lower bounds.
       </p>
 
       <div class="flex flex-[5] flex-col border-b border-line @min-[48rem]:min-h-64 @min-[48rem]:flex-row">

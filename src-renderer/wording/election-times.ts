@@ -1,17 +1,27 @@
 /** The durations of an election as text. Every view uses these functions, so that all views show the same numbers. Pure. */
-import { leaderlessMs, millisecondsDecimals, RAFT_WORDS } from '../../src-main/api/index.ts';
-import type { ElectionRow, LeaderlessRow, ProtocolWords } from '../../src-main/api/index.ts';
+import {
+  certaintyOf,
+  FULL_COVERAGE,
+  leaderlessMs,
+  measureText,
+  millisecondsDecimals,
+  qualified,
+  RAFT_WORDS,
+} from '../../src-main/api/index.ts';
+import type { Coverage, ElectionRow, LeaderlessRow, ProtocolWords } from '../../src-main/api/index.ts';
 import { elapsed } from './figures.ts';
 import { groupThousands } from './time.ts';
 
-/** The headline number of an election, its leaderless time: `493 ms`, `59.3 s`. */
-export function leaderlessText(election: ElectionRow): string {
-  return elapsed(leaderlessMs(election) * 1e6);
+/** The headline number of an election, its leaderless time: `493 ms`, `at least 59.3 s`, `unknown`. */
+export function leaderlessText(election: ElectionRow, coverage: Coverage = FULL_COVERAGE): string {
+  return measureText('leaderless', coverage, leaderlessMs(election), (ms) => elapsed(ms * 1e6));
 }
 
 /** `493 ms without a leader`. */
-export function electionHeadline(election: ElectionRow): string {
-  return `${leaderlessText(election)} without a leader`;
+export function electionHeadline(election: ElectionRow, coverage: Coverage = FULL_COVERAGE): string {
+  if (certaintyOf('leaderless', coverage, leaderlessMs(election)) === 'unknown')
+    return 'leaderless time unknown';
+  return `${leaderlessText(election, coverage)} without a leader`;
 }
 
 /** Detection, campaign and first commit in milliseconds, without the unit. They are rounded so that they add up to the leaderless time. */
@@ -28,8 +38,13 @@ export function electionParts(election: ElectionRow): {
   return { detection, campaign, commit };
 }
 
-/** `493 ms = 231 detect + 255 campaign, 1 split + 7 commit`. */
-export function electionSum(election: ElectionRow, words: ProtocolWords = RAFT_WORDS): string {
+/** `493 ms = 231 detect + 255 campaign, 1 split + 7 commit`. If the total is not exact, the parts do not add up to it, and only the headline is given. */
+export function electionSum(
+  election: ElectionRow,
+  words: ProtocolWords = RAFT_WORDS,
+  coverage: Coverage = FULL_COVERAGE,
+): string {
+  if (certaintyOf('leaderless', coverage) !== 'exact') return electionHeadline(election, coverage);
   const total = leaderlessText(election);
   const { detection, campaign, commit } = electionParts(election);
   const unit = total.endsWith(' ms') ? '' : ' ms';
@@ -39,12 +54,35 @@ export function electionSum(election: ElectionRow, words: ProtocolWords = RAFT_W
   return `${total} = ${detection}${unit} detect + ${campaign}${unit} campaign${split}${tail}`;
 }
 
+/** The time from the election to the first commit, or why there is none. @param time that time as text */
+export function firstCommitText(
+  election: ElectionRow,
+  time: string,
+  words: ProtocolWords,
+  coverage: Coverage,
+): string {
+  if (certaintyOf('firstCommit', coverage) === 'unknown') return 'unknown';
+  if (election.firstCommitMs !== null) return time;
+  return election.firstCommitNs === null ? 'never' : words.nothingToCommit;
+}
+
+/** The term of an election. An imported trace has term 0 where no log line gives the term. */
+export function electionTerm({ term }: ElectionRow, words: ProtocolWords): string {
+  return term === 0 ? 'unknown' : words.number(term);
+}
+
+/** The nodes that voted for the leader, as far as the trace records them. */
+export function votersText({ voters }: ElectionRow, coverage: Coverage): string {
+  return measureText('voters', coverage, voters.length, () => voters.join(', '));
+}
+
 /** Leaderless time that ended without an election: `812 ms, no election`. */
 export function interruptionSum(
   { fromNs, toNs, endedBy }: LeaderlessRow,
   words: ProtocolWords = RAFT_WORDS,
+  coverage: Coverage = FULL_COVERAGE,
 ): string {
-  const time = elapsed((toNs ?? fromNs) - fromNs);
+  const time = qualified(elapsed((toNs ?? fromNs) - fromNs), certaintyOf('leaderless', coverage));
   return `${time}, no election${endedBy === 'quorum' ? `, ${words.nothingToCommit}` : ''}`;
 }
 

@@ -85,7 +85,7 @@ export function logWords(
   { lastIndex, compacted, logUntold }: NodeState,
   words: ProtocolWords = RAFT_WORDS,
 ): string {
-  if (logUntold === true) return 'not told';
+  if (logUntold === true) return 'unknown';
   if (lastIndex === 0) return 'empty';
   const held =
     lastIndex > compacted

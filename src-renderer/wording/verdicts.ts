@@ -1,8 +1,6 @@
 /** Rules and their verdicts in words. */
 import { LINEARIZABILITY, RULE_BOOK, ruleIn, rulesOf } from '../../src-main/api/index.ts';
-import type { RuleText, RuleVerdict } from '../../src-main/api/index.ts';
-
-export type Verdict = RuleVerdict['verdict'];
+import type { RuleOutcome, RuleText } from '../../src-main/api/index.ts';
 
 const RULES: Readonly<Record<string, RuleText>> = {
   ...RULE_BOOK,
@@ -37,11 +35,5 @@ export function ruleSection(id: string): string | undefined {
   return Object.hasOwn(RULES, id) ? ruleName(id).toLowerCase().replaceAll(/\s+/g, '-') : undefined;
 }
 
-export const VERDICT_WORDS: Readonly<Record<Verdict, string>> = {
-  violated: 'violated',
-  unknown: 'unknown',
-  holds: 'holds',
-};
-
-/** What matters most first. */
-export const VERDICTS: readonly Verdict[] = ['violated', 'unknown', 'holds'];
+/** In order of importance. */
+export const OUTCOMES: readonly RuleOutcome[] = ['violated', 'unknown', 'holds', 'not exercised'];

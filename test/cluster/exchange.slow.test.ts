@@ -113,7 +113,7 @@ describe('a run of real processes', () => {
     expect(said[0]).toContain('--force');
     expect(said[1]).toContain('it must be one of qlab, ndjson');
     expect(said[2]).toContain('is not a trace');
-    expect(said[3]).toContain('it has run, event');
+    expect(said[3]).toContain('it has run, coverage, event');
     expect(said[4]).toContain('is not a trace, nor anything that could be imported');
     expect(said[5]).toContain('There is no such file');
     expect(said[6]).toContain('goes to a file');

@@ -89,7 +89,7 @@ inWindow('desktop', 'the checks of a run that kept every rule', (open) => {
       .poll(() => verdictOf(page, 'linearizability').textContent(), { timeout: WAIT_MS })
       .toMatch(/holds/);
     for (const verdict of await page.locator('[data-rule]').allTextContents())
-      expect(verdict).toMatch(/^\s*holds/);
+      expect(verdict).toMatch(/^\s*(holds|not exercised)/);
     await expect.poll(() => mark(page).textContent()).toMatch(/1 finding/);
     await expectAccessible(page);
     await shootAll(window, 'checks-clean');

@@ -1,10 +1,12 @@
 /** Every rule over the events of a run as they come, and whether its clients saw one linearizable store. */
+import { FULL_COVERAGE, type Coverage } from '../../trace/model/coverage.ts';
 import type { EventKind, EventPayload, TraceEvent } from '../../trace/model/events.ts';
 import { eventId } from '../../trace/model/events.ts';
 import type { NewFinding } from '../../trace/model/rows.ts';
 import { createChecks, type Checks, type RuleReport } from '../model/checks.ts';
 import type { EventRef } from '../model/finding.ts';
 import { LINEARIZABILITY } from '../model/rule-book.ts';
+import { coverageDoubt } from '../model/rule-needs.ts';
 import type { ProtocolFacts } from '../model/rule.ts';
 import { WindowedHistory, type HistoryFinding } from '../model/linearizability/windowed-history.ts';
 import { FoundBefore } from './found-before.ts';
@@ -25,11 +27,13 @@ export class RunChecks implements Wanted {
   readonly #checks: Checks;
   readonly #history: WindowedHistory;
   readonly #before: FoundBefore;
+  readonly #coverage: Coverage;
   #historyFindings: NewFinding[] = [];
   #told = 0;
 
   constructor(facts: ProtocolFacts) {
-    const { clientSessions } = facts;
+    const { clientSessions, coverage = FULL_COVERAGE } = facts;
+    this.#coverage = coverage;
     this.#checks = createChecks({ facts });
     this.evidence = this.#checks.evidence;
     this.kinds = new Set<EventKind>([...this.#checks.kinds, 'invoke', 'complete', 'inherited', 'operator']);
@@ -71,7 +75,8 @@ export class RunChecks implements Wanted {
 
   /** How every rule stands. */
   get standings(): readonly RuleStanding[] {
-    const { checked, violations, doubt } = this.#history;
+    const { checked, violations } = this.#history;
+    const doubt = this.#history.doubt ?? coverageDoubt(LINEARIZABILITY, this.#coverage, checked);
     const verdict = violations > 0 ? 'violated' : doubt === undefined ? 'holds' : 'unknown';
     const reason = verdict === 'unknown' && doubt !== undefined ? { reason: doubt } : {};
     return [...this.#checks.reports, { rule: LINEARIZABILITY, verdict, checked, violations, ...reason }];

@@ -2,6 +2,7 @@
  * The invariants of a protocol as streaming checks over a trace: feed it the events of a run, live, simulated or saved, and it says which
  * rules hold. Pure.
  */
+import { FULL_COVERAGE, type Coverage } from '../../trace/model/coverage.ts';
 import type {
   EventHead,
   EventKind,
@@ -23,6 +24,7 @@ import { PROTOCOL_RULES } from './protocol-rules.ts';
 import { ReplayedValues } from './replayed-values.ts';
 import { RULE_IDS } from './rule-book.ts';
 import type { RuleId } from './rule-book.ts';
+import { coverageDoubt, missingEvidence } from './rule-needs.ts';
 import type { Handlers, ProtocolFacts, Rule, Watch } from './rule.ts';
 import type { Staleness } from './staleness.ts';
 
@@ -38,7 +40,7 @@ export type Verdict = 'holds' | 'violated' | 'unknown';
 export interface RuleReport {
   readonly rule: RuleId;
   readonly verdict: Verdict;
-  /** How often it compared something: a rule that compared nothing holds, and says little. */
+  /** How often it compared something: a rule that compared nothing holds, and is shown as not exercised. */
   readonly checked: number;
   /** How often it was broken; of many, only the first are among the findings. */
   readonly violations: number;
@@ -56,6 +58,8 @@ export function createChecks(options: ChecksOptions): Checks {
 export class Checks {
   readonly #watch: Watched;
   readonly #rules: readonly Rule[];
+  /** The rules for which the trace has evidence. The others see no event. */
+  readonly #judged: readonly Rule[];
   readonly #staleReads: StaleReads;
   readonly #liveness: Liveness;
   readonly #livenessWanted: boolean;
@@ -80,10 +84,11 @@ export class Checks {
     this.#rules = [...protocol.safety(this.#watch, values), this.#staleReads, this.#liveness].filter(
       ({ id }) => wanted.has(id),
     );
-    const { cluster, sequence, created } = this.#watch;
-    const followed = new Set(this.#rules.flatMap(({ follows = [] }) => follows));
+    const { cluster, sequence, created, coverage } = this.#watch;
+    this.#judged = this.#rules.filter(({ id }) => missingEvidence(id, coverage) === undefined);
+    const followed = new Set(this.#judged.flatMap(({ follows = [] }) => follows));
     // What is folded comes first: rules see the state with the event in it.
-    this.#handlers = tableOf([cluster, sequence, created, ...followed, ...this.#rules].map(({ on }) => on));
+    this.#handlers = tableOf([cluster, sequence, created, ...followed, ...this.#judged].map(({ on }) => on));
     this.kinds = new Set<EventKind>([...this.#handlers.keys(), 'gap']);
   }
 
@@ -129,7 +134,7 @@ export class Checks {
     this.#finished = true;
     this.#watch.settle();
     const end = Math.max(endNs ?? 0, this.#watch.lastEvent?.atNs ?? 0);
-    for (const rule of this.#rules) {
+    for (const rule of this.#judged) {
       if (this.#isInPlay(rule)) rule.finish?.(end);
     }
   }
@@ -145,7 +150,7 @@ export class Checks {
 
   #report({ id, checked }: Rule): RuleReport {
     const violations = this.#watch.findings.count(id);
-    const reason = this.#watch.doubts.get(id);
+    const reason = this.#watch.doubts.get(id) ?? coverageDoubt(id, this.#watch.coverage, checked);
     if (violations > 0) return { rule: id, verdict: 'violated', checked, violations };
     if (reason !== undefined) return { rule: id, verdict: 'unknown', checked, violations, reason };
     return { rule: id, verdict: 'holds', checked, violations };
@@ -158,7 +163,7 @@ export class Checks {
     if (!clients) this.#watch.hasGaps = true;
     const missing = fromSeq === toSeq ? `event ${fromSeq}` : `events ${fromSeq} to ${toSeq}`;
     const verb = fromSeq === toSeq ? 'is' : 'are';
-    for (const { id, hearsClients } of this.#rules) {
+    for (const { id, hearsClients } of this.#judged) {
       if (!clients || hearsClients === true)
         this.#watch.unsure(id, `${missing} of ${source} ${verb} missing`);
     }
@@ -167,6 +172,7 @@ export class Checks {
 
 class Watched implements Watch {
   readonly facts: ProtocolFacts;
+  readonly coverage: Coverage;
   readonly words: ProtocolWords;
   readonly cluster = new KnownNodes();
   readonly sequence = new CommittedSequence(this.cluster);
@@ -178,8 +184,9 @@ class Watched implements Watch {
   hasGaps = false;
 
   constructor(facts: ProtocolFacts) {
-    const { protocol = 'raft' } = facts;
+    const { protocol = 'raft', coverage = FULL_COVERAGE } = facts;
     this.facts = facts;
+    this.coverage = coverage;
     this.words = wordsOf(protocol);
     this.findings = new Findings(protocol);
   }

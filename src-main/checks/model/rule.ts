@@ -1,11 +1,13 @@
 /** What a rule is to those that feed it, and what it may look at. */
 import type { Quorums } from '../../consensus/paxos/options.ts';
 import type { ProtocolId } from '../../consensus/protocols.ts';
+import type { Coverage } from '../../trace/model/coverage.ts';
 import type {
   EventHead,
   EventKind,
   EventPayload,
   Nanoseconds,
+  Provenance,
   TraceEvent,
 } from '../../trace/model/events.ts';
 import type { ProtocolWords } from '../../trace/model/protocol-words.ts';
@@ -17,7 +19,7 @@ import type { RuleId } from './rule-book.ts';
 
 export type EventOf<K extends EventKind> = Extract<TraceEvent, { readonly kind: K }>;
 
-export type PayloadOf<K extends EventKind> = Extract<EventPayload, { readonly kind: K }>;
+export type PayloadOf<K extends EventKind> = Extract<EventPayload, { readonly kind: K }> & Provenance;
 
 /**
  * What is called for an event, by its kind: with what happened, and with where and when. Kinds that are absent cost nothing. The two
@@ -33,6 +35,8 @@ export interface ProtocolFacts {
   readonly clientSessions: boolean;
   /** For Paxos alone; a majority of the voters for each phase unless said. */
   readonly quorums?: Quorums;
+  /** What the trace observes. The default is full coverage. */
+  readonly coverage?: Coverage;
 }
 
 export interface Rule {
@@ -56,6 +60,7 @@ export interface Rule {
 /** What has been folded from the events so far, the present one included, and where rules tell what they found. */
 export interface Watch {
   readonly facts: ProtocolFacts;
+  readonly coverage: Coverage;
   /** The protocol's words, in which findings are told. */
   readonly words: ProtocolWords;
   readonly cluster: KnownNodes;

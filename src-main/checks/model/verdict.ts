@@ -1,4 +1,5 @@
 /** What a check of a whole trace says: how every rule stands, what it found, and whether the clients saw one copy of the data. */
+import type { Coverage } from '../../trace/model/coverage.ts';
 import type { EventId, Nanoseconds } from '../../trace/model/events.ts';
 import type { Finding } from './finding.ts';
 import type { Explanation } from './linearizability/explain.ts';
@@ -50,6 +51,8 @@ export interface LinearizabilityVerdict {
 export interface TraceCheck {
   /** The one that ran, in whose words the rest is told. */
   readonly protocol: string;
+  /** What the trace observed. A rule that needs something else is unknown. */
+  readonly coverage: Coverage;
   readonly rules: readonly RuleVerdict[];
   readonly linearizability: LinearizabilityVerdict;
   /** How old the answers to stale reads were; null where there were none, and where it was not kept. */

@@ -6,6 +6,8 @@ import { judgeCalls, judgeOperations } from '../histories/judge-history.ts';
 import type { Explanation } from '../model/linearizability/explain.ts';
 import { keyValue } from '../model/linearizability/models/register.ts';
 import { replayWitness } from '../model/linearizability/witness.ts';
+import { LINEARIZABILITY } from '../model/rule-book.ts';
+import { coverageDoubt } from '../model/rule-needs.ts';
 import type { Staleness } from '../model/staleness.ts';
 import type {
   CheckProgress,
@@ -15,6 +17,7 @@ import type {
   TraceCheck,
 } from '../model/verdict.ts';
 import { JUDGE_LIMITS, type JudgeLimits } from '../judge/judge.ts';
+import type { Coverage } from '../../trace/model/coverage.ts';
 import type { EventId, Nanoseconds } from '../../trace/model/events.ts';
 import type { EventDetail } from '../../trace/model/rows.ts';
 import { TraceConnection } from '../../trace/reader/connection.ts';
@@ -26,7 +29,6 @@ import { CallsNotKept, historyCallsOf } from './history-calls.ts';
 import { operationsOf, type TraceOperations } from './operations.ts';
 import { factsOf } from './run-options.ts';
 import { toldLive } from './told-live.ts';
-import { clientsAsTold, ruleAsTold, sparselyToldBy } from './untold.ts';
 
 export type { TraceCheck } from '../model/verdict.ts';
 
@@ -42,6 +44,7 @@ export interface CheckOptions {
 
 interface Read {
   readonly protocol: string;
+  readonly coverage: Coverage;
   readonly rules: readonly RuleVerdict[];
   readonly events: number;
   readonly untilNs: Nanoseconds;
@@ -49,8 +52,6 @@ interface Read {
   readonly clients: TraceOperations | LinearizabilityVerdict | readonly HistoryCall[];
   readonly staleness: Staleness | null;
   readonly isToldLive: boolean;
-  /** The source of the recording, where it leaves much out. */
-  readonly by?: string | undefined;
 }
 
 const EVENTS_BETWEEN_LOOKS = 4_096;
@@ -62,13 +63,18 @@ export async function checkTrace(
   { foreign = false, limits = JUDGE_LIMITS, asked = {}, tell = () => undefined }: CheckOptions = {},
 ): Promise<TraceCheck> {
   const startedMs = performance.now();
-  const { clients, by, ...read } = readTrace(file, foreign, tell);
+  const { clients, ...read } = readTrace(file, foreign, tell);
   const cite = (explanation: Explanation): Evidence[] => callsIn(file, foreign, explanation);
   const linearizability =
     'verdict' in clients ? clients : await linearizabilityOf(clients, asked, limits, tell, cite);
+  const doubt =
+    linearizability.verdict === 'linearizable'
+      ? coverageDoubt(LINEARIZABILITY, read.coverage, linearizability.operations)
+      : undefined;
   return {
     ...read,
-    linearizability: clientsAsTold(linearizability, by),
+    linearizability:
+      doubt === undefined ? linearizability : { ...linearizability, verdict: 'unknown', reason: doubt },
     ms: Math.round(performance.now() - startedMs),
   };
 }
@@ -76,15 +82,22 @@ export async function checkTrace(
 /** At one moment of the recording; what takes long afterwards needs the file no more, so that its recorder can close it. */
 function readTrace(file: string, foreign: boolean, tell: (progress: CheckProgress) => void): Read {
   const trace = new TraceConnection(file, { foreign });
-  const { database, protocol } = trace;
+  const { database, protocol, coverage } = trace;
   try {
     return database.transaction((): Read => {
       if (forgottenToNs(database) === 0)
-        return { protocol, ...invariantsOf(trace, tell), clients: clientsOf(database), isToldLive: false };
+        return {
+          protocol,
+          coverage,
+          ...invariantsOf(trace, tell),
+          clients: clientsOf(database),
+          isToldLive: false,
+        };
       const { rules, linearizability: clients } = toldLive(trace, (events) => evidenceOf(trace, events));
       const run = database.prepare('SELECT events, duration_ns AS untilNs FROM run').get();
       return {
         protocol,
+        coverage,
         ...(run as Pick<Read, 'events' | 'untilNs'>),
         rules,
         clients,
@@ -115,9 +128,8 @@ function notJudged(reason: string): LinearizabilityVerdict {
 function invariantsOf(
   trace: TraceConnection,
   tell: (progress: CheckProgress) => void,
-): Pick<Read, 'rules' | 'events' | 'untilNs' | 'staleness' | 'by'> {
+): Pick<Read, 'rules' | 'events' | 'untilNs' | 'staleness'> {
   const { database } = trace;
-  const by = sparselyToldBy(database);
   const untilNs = Number(database.prepare('SELECT duration_ns FROM run').pluck().get());
   const checks = createChecks({
     facts: factsOf(database),
@@ -142,13 +154,7 @@ function invariantsOf(
       .map((finding) => ({ ...finding, evidence: evidenceOf(trace, finding.events) })),
     reason: reason ?? null,
   }));
-  return {
-    by,
-    rules: rules.map((rule) => ruleAsTold(rule, by)),
-    events,
-    untilNs,
-    staleness: checks.staleness,
-  };
+  return { rules, events, untilNs, staleness: checks.staleness };
 }
 
 function evidenceOf(trace: TraceConnection, events: readonly EventId[]): Evidence[] {

@@ -5,6 +5,8 @@ import type { TraceEvent } from '../../trace/model/events.ts';
 import { readEventsOfKinds } from '../../trace/reader/rows.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 import type { HistoryCall } from '../histories/history-call.ts';
+import { isClientHistory } from '../../trace/model/coverage.ts';
+import { coverageOf } from '../../trace/coverage-rows.ts';
 
 type Invoke = Extract<TraceEvent, { kind: 'invoke' }>;
 type Complete = Extract<TraceEvent, { kind: 'complete' }>;
@@ -33,7 +35,7 @@ export class CallsNotKept extends Error {}
  * @throws Error with a sentence where there is nothing to judge
  */
 export function historyCallsOf(database: SqliteDatabase): readonly HistoryCall[] | undefined {
-  if (!isHistory(database)) return undefined;
+  if (!isClientHistory(coverageOf(database))) return undefined;
   const open = new Map<string, Invoke>();
   const calls: HistoryCall[] = [];
   for (const event of readEventsOfKinds(database, new Set(['invoke', 'complete']))) {
@@ -54,12 +56,6 @@ export function historyCallsOf(database: SqliteDatabase): readonly HistoryCall[]
       'The history holds no operation of a client, only what the nemesis did: there is nothing to judge.',
     );
   return calls.sort((a, b) => a.invoked - b.invoked);
-}
-
-/** A history names no nodes; a log of etcd-io/raft does. */
-function isHistory(database: SqliteDatabase): boolean {
-  const run = database.prepare('SELECT options, nodes FROM run').get() as { options: string; nodes: string };
-  return run.nodes === '[]' && run.options.includes('"imported"');
 }
 
 function ofEarlierVersion(database: SqliteDatabase): undefined {

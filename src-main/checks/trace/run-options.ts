@@ -1,6 +1,7 @@
 import type { ProtocolId } from '../../consensus/protocols.ts';
 import type { ProtocolFacts } from '../model/rule.ts';
 import { PROTOCOL_IDS } from '../../trace/model/protocols.ts';
+import { coverageOf } from '../../trace/coverage-rows.ts';
 import { optionsOf, protocolIn, quorumsOf } from '../../trace/run-row.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 
@@ -10,6 +11,7 @@ export function factsOf(database: SqliteDatabase): ProtocolFacts {
     protocol: protocolOf(database),
     clientSessions: hadSessions(database),
     quorums: quorumsOf(database),
+    coverage: coverageOf(database),
   };
 }
 

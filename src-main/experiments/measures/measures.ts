@@ -1,10 +1,13 @@
 /** Every measure that a trial can give, once: what each counts stands in `meanings.ts`, and the SQL in `sql.ts`. */
 import { toldCommand } from '../../trace/model/told-command.ts';
+import { FULL_COVERAGE } from '../../trace/model/coverage.ts';
 import type { EventKind, Nanoseconds, TraceEvent } from '../../trace/model/events.ts';
 import { quorumsIn, type Quorums } from '../../trace/model/quorums.ts';
+import { coverageOf } from '../../trace/coverage-rows.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 import type { Scenario } from '../../scenarios/scenario.ts';
 import { ElectionGauge } from './elections.ts';
+import { supportedReading } from './evidence.ts';
 import type { Gauge, Reading } from './gauge.ts';
 import {
   needsLostLeader,
@@ -185,6 +188,9 @@ export class Readings {
     const asked = this.#ids.filter((id) => MEASURES.get(id)?.gauge === undefined);
     const all = trace === undefined ? {} : readFromTrace(trace, asked);
     for (const gauge of this.#gauges) Object.assign(all, gauge.read(this.#endNs));
-    return Object.fromEntries(this.#ids.map((id) => [id, all[id] ?? null]));
+    const coverage = trace === undefined ? FULL_COVERAGE : coverageOf(trace);
+    return Object.fromEntries(
+      this.#ids.map((id) => [id, supportedReading(id as MeasureId, all[id] ?? null, coverage)]),
+    );
   }
 }

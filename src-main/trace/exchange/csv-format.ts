@@ -1,4 +1,5 @@
 /** Any table of a trace as CSV, with a heading. */
+import { certaintyOf, type RunMeasure } from '../model/certainty.ts';
 import { csvLine, type Cell } from '../model/csv.ts';
 import type { TraceEvent } from '../model/events.ts';
 import { eventId } from '../model/events.ts';
@@ -45,15 +46,40 @@ function eventCells(event: TraceEvent): Cell[] {
   return [id, source, incarnation, seq, atNs, step, cause ?? null, event.kind, JSON.stringify(payload)];
 }
 
+/** The columns that hold a measure, by table. */
+const MEASURED_COLUMNS: Readonly<Record<string, Readonly<Record<string, RunMeasure>>>> = {
+  election: {
+    detection_ms: 'detection',
+    campaign_ms: 'campaign',
+    first_commit_ms: 'firstCommit',
+    downtime_ms: 'downtime',
+    split_votes: 'splitVotes',
+  },
+  message: { bytes: 'messageBytes' },
+  run: { seed: 'seed', messages: 'messages', operations: 'operations' },
+};
+
+/** An unknown value becomes an empty cell. If the table has lower bounds, a last column `lower_bounds` names the cells that hold one. */
 function writeTable({ trace, redaction }: TraceSource, table: string, output: Output): void {
   const rows = trace.statement(`SELECT * FROM ${table}`);
   const columns = rows.columns().map(({ name }) => name);
-  output.write(csvLine(columns));
+  const inexact = Object.entries(MEASURED_COLUMNS[table] ?? {}).filter(
+    ([, measure]) => certaintyOf(measure, trace.coverage) !== 'exact',
+  );
+  const hasBounds = inexact.some(([, measure]) => certaintyOf(measure, trace.coverage) === 'at-least');
+  output.write(csvLine(hasBounds ? [...columns, 'lower_bounds'] : columns));
   for (const row of rows.raw().iterate() as Iterable<Value[]>) {
     const cells =
       redaction === undefined
         ? row
         : row.map((cell, at) => shownCell(table, columns[at] ?? '', cell, redaction));
+    const bounds: string[] = [];
+    for (const [column, measure] of inexact) {
+      const at = columns.indexOf(column);
+      if (certaintyOf(measure, trace.coverage, Number(cells[at])) === 'unknown') cells[at] = null;
+      else bounds.push(column);
+    }
+    if (hasBounds) cells.push(bounds.join(' '));
     output.write(
       csvLine(cells.map((cell) => (cell instanceof Uint8Array ? Buffer.from(cell).toString('hex') : cell))),
     );
@@ -62,8 +88,10 @@ function writeTable({ trace, redaction }: TraceSource, table: string, output: Ou
 
 /** Columns whose texts are the lab's own words and ids, whichever table they are in. */
 const OWN_WORDS: ReadonlySet<string> = new Set([
+  'aspect',
   'call',
   'created_at',
+  'extent',
   'fate',
   'file',
   'kind',

@@ -17,6 +17,7 @@ import { parseJsonLine } from './json-line.ts';
 import { readLines } from './lines.ts';
 import { ExchangeRefused } from './output-file.ts';
 import { SourceClock } from './source-clock.ts';
+import type { ExternalFormat } from '../model/format-coverage.ts';
 
 const ETCD_REMEDY = 'Record the trace again with a TraceLogger that writes one event a line.';
 const LINE_BYTES_MAX = 4 * 1024 * 1024;
@@ -40,7 +41,7 @@ const ETCD: Source = {
 
 /** Who wrote the lines. */
 export interface Source {
-  readonly format: string;
+  readonly format: ExternalFormat;
   readonly what: string;
   readonly remedy: string;
   /** What no line tells. */
@@ -126,6 +127,7 @@ export class EtcdImport {
       nodes: [...this.#nodes.keys()].sort(byNumber),
       startedAt: this.#clock.startedAt,
       lines: this.#lines,
+      hasTimestamps: this.#clock.timed,
       notes: {
         times,
         unknown,

@@ -50,6 +50,7 @@ export function traceSource(
     scenario,
     versions,
     machine,
+    coverage: known.coverage,
   };
   const reason = reasonOf(trace, known);
   return {

@@ -147,6 +147,7 @@ class HistoryImport {
       nodes: [],
       startedAt: this.#clock.startedAt,
       lines: this.#ops,
+      hasTimestamps: this.#clock.timed,
       notes: {
         times: this.#clock.timed ? 'as the lines say' : 'none: the lines carry none, and stand 1 ms apart',
         unknown: ['nodes', 'messages', 'terms', 'logs'],

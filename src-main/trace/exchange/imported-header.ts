@@ -1,21 +1,24 @@
 /** What a trace that was made from somebody else's file says of itself. */
 import type { NodeId } from '../../consensus/replica.ts';
+import { formatCoverage, type ExternalFormat } from '../model/format-coverage.ts';
 import type { RunHeader } from '../trace-messages.ts';
 import type { ImportJob } from './importing.ts';
 
 export interface Origin {
-  readonly format: string;
+  readonly format: ExternalFormat;
   readonly protocol: string;
   readonly nodes: NodeId[];
   /** Wall clock of the first line; undefined: not known, and the moment of the import stands for it. */
   readonly startedAt: string | undefined;
   readonly lines: number;
+  /** Whether the lines carry timestamps. */
+  readonly hasTimestamps: boolean;
   /** What is not as in a trace of our own. */
   readonly notes: object;
 }
 
 export function importedHeader(job: ImportJob, origin: Origin): RunHeader {
-  const { format, protocol, nodes, startedAt, lines, notes } = origin;
+  const { format, protocol, nodes, startedAt, lines, hasTimestamps, notes } = origin;
   return {
     runId: job.freshId,
     title: `${job.name.slice(0, 100)} (imported)`,
@@ -35,5 +38,6 @@ export function importedHeader(job: ImportJob, origin: Origin): RunHeader {
     scenario: null,
     versions: { 'quorum-lab': job.labVersion, 'imported from': format },
     machine: { os: 'not known', cpu: 'not known', cores: 0 },
+    coverage: formatCoverage(format, hasTimestamps),
   };
 }

@@ -38,6 +38,8 @@ export const headerSchema = z.strictObject({
     scenario: z.string().max(4_194_304).nullable(),
     versions: z.record(z.string(), text),
     machine: z.strictObject({ os: text, cpu: text, cores: z.number().int().min(0) }),
+    /** Absent in exports of traces before version 6. */
+    coverage: z.record(z.string(), z.string()).optional(),
   }),
   status: z.enum(['complete', 'recording', 'truncated']),
   reason: text.nullable(),

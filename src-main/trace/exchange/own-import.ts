@@ -1,5 +1,7 @@
 /** Takes our own ndjson back, without loss: see `own-format.ts`. */
+import { readCoverage } from '../model/coverage.ts';
 import type { EventKind, TraceEvent } from '../model/events.ts';
+import { deriveCoverage } from '../model/format-coverage.ts';
 import { EVENT_FORMS } from './event-forms.ts';
 import { flawOfFields, isEventId } from './form.ts';
 import type { ImportedRun, ImportJob } from './importing.ts';
@@ -50,7 +52,9 @@ export function importOwnFormat(job: ImportJob): ImportedRun {
     if (error instanceof ReplayRefused) throw new ExchangeRefused(`${file}: ${error.message}. ${AGAIN}`);
     throw error;
   }
-  return { header: header.run, ...closing(header), noted };
+  const { run } = header;
+  const coverage = run.coverage === undefined ? deriveCoverage(run) : readCoverage(run.coverage);
+  return { header: { ...run, coverage }, ...closing(header), noted };
 }
 
 function closing({ status, reason }: OwnHeader): Pick<ImportedRun, 'status' | 'reason'> {

@@ -5,6 +5,8 @@
  */
 import { createHash } from 'node:crypto';
 import type { NodeId, Term } from '../../consensus/replica.ts';
+import { millisecondsText } from '../model/amounts.ts';
+import { certaintyOf, measureText, type RunMeasure } from '../model/certainty.ts';
 import { describeEvent } from '../model/describe.ts';
 import type { Nanoseconds, TraceEvent } from '../model/events.ts';
 import { eventId, isNode } from '../model/events.ts';
@@ -34,9 +36,9 @@ interface Known {
 }
 
 export function writePerfetto(from: TraceSource, output: Output): void {
-  const { runId, title, startedAt } = from.header;
+  const { runId, title, startedAt, coverage } = from.header;
   output.write('{"displayTimeUnit":"ns","otherData":');
-  output.write(JSON.stringify({ run: runId, title, startedAt, recordedBy: 'Quorum Lab' }));
+  output.write(JSON.stringify({ run: runId, title, startedAt, recordedBy: 'Quorum Lab', coverage }));
   output.write(',"traceEvents":[\n');
   output.write(JSON.stringify(processName(CLUSTER, 'cluster')));
   const writer = new TraceEvents(from, output);
@@ -69,10 +71,17 @@ class TraceEvents {
       const endNs = startedNs + Math.round(leaderlessMs(election) * 1e6);
       const name = `election of ${this.#words.named(term)}`;
       const shown = (node: NodeId): NodeId => this.#from.redaction?.node(node) ?? node;
+      const { coverage } = this.#from.header;
+      const isExact = (measure: RunMeasure): boolean => certaintyOf(measure, coverage) === 'exact';
       const args = {
         leader: shown(leader),
         [fieldOf(this.#words.candidates)]: candidates.map(shown).join(' '),
-        [fieldOf(this.#words.splitVotes)]: splitVotes,
+        [fieldOf(this.#words.splitVotes)]: isExact('splitVotes')
+          ? splitVotes
+          : measureText('splitVotes', coverage, splitVotes),
+        ...(isExact('leaderless')
+          ? {}
+          : { leaderless: measureText('leaderless', coverage, leaderlessMs(election), millisecondsText) }),
       };
       this.#async('b', 'election', `e${number}`, name, startedNs, args);
       this.#async('e', 'election', `e${number}`, name, endNs);

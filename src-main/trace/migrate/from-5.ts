@@ -1,15 +1,25 @@
-/** Version 5 did not record when faults acted at the nodes. Its elections and leaderless times are computed again, by today's definitions. */
+/** Version 5 did not record when faults acted at the nodes, nor its coverage. Its elections and leaderless times are computed again, by today's definitions. */
+import { insertCoverage } from '../coverage-rows.ts';
+import { deriveCoverage } from '../model/format-coverage.ts';
 import { ElectionRows } from '../recorder/election-rows.ts';
+import { objectIn, optionsOf } from '../run-row.ts';
 import { STATEMENTS, objectsOf } from '../schema.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 
 const AT_NODES = ',\n    applied_ns INTEGER,\n    lifted_ns INTEGER';
 
 /** The statements of version 5, exactly as every trace of that version stores them. */
-export const VERSION_5: readonly string[] = STATEMENTS.map((statement) => statement.replace(AT_NODES, ''));
+export const VERSION_5: readonly string[] = STATEMENTS.filter(
+  (statement) => !statement.startsWith('CREATE TABLE coverage'),
+).map((statement) => statement.replace(AT_NODES, ''));
 
 /** Elections in discarded time ranges stay as they are, because their events are gone. */
 export function from5(database: SqliteDatabase): void {
+  database.exec(objectsOf(STATEMENTS).get('coverage') ?? '');
+  insertCoverage(
+    database,
+    deriveCoverage({ options: optionsOf(database), versions: objectIn(database, 'versions') }),
+  );
   database.exec('ALTER TABLE fault RENAME TO fault_before');
   database.exec(objectsOf(STATEMENTS).get('fault') ?? '');
   database.exec('INSERT INTO fault SELECT *, NULL, NULL FROM fault_before');

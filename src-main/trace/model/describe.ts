@@ -10,6 +10,7 @@ import { termText } from './state.ts';
 import { describeRecorded } from './faults/describe-fault.ts';
 import { toldCommand } from './told-command.ts';
 import { valueInWords } from './value-words.ts';
+import { countOutcomes } from './rule-outcome.ts';
 
 /** @param protocol the one that ran, as the trace's header names it */
 export function describeEvent(event: TraceEvent, protocol: string): string {
@@ -20,7 +21,8 @@ export function describeEvent(event: TraceEvent, protocol: string): string {
     describeMembership(event, words) ??
     describeNode(event, words) ??
     describeSurroundings(event, words);
-  return event.via === 'derived' ? `${text} (worked out)` : text;
+  const noted = event.termAssumed === true ? `${text} (the term is assumed)` : text;
+  return event.via === 'derived' ? `${noted} (worked out)` : noted;
 }
 
 /** What changed inside a replica. */
@@ -230,7 +232,7 @@ function seconds(ns: number): string {
 function describeVerdict({ rules }: Extract<TraceEvent, { kind: 'verdict' }>): string {
   const named = (wanted: string): string[] =>
     rules.flatMap(({ rule, verdict }) => (verdict === wanted ? [rule] : []));
-  const holding = named('holds').length;
+  const holding = countOutcomes(rules).holds;
   const parts = [`${holding} ${holding === 1 ? 'rule holds' : 'rules hold'}`];
   for (const wanted of ['violated', 'unknown'])
     if (named(wanted).length > 0) parts.push(`${wanted}: ${named(wanted).join(', ')}`);

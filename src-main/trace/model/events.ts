@@ -324,8 +324,15 @@ export type EventPayload =
   | OperationEvent
   | RunEvent;
 export type EventKind = EventPayload['kind'];
-/** `via` is absent where the source spoke for itself. */
-export type TraceEvent = EventHead & EventPayload & { readonly via?: Via };
+
+/** How an event is known, if its source did not record the event itself. */
+export interface Provenance {
+  readonly via?: Via;
+  /** No log line gives the term of this event, so the importer used the last term that it knew. Such a term is not evidence. */
+  readonly termAssumed?: true;
+}
+
+export type TraceEvent = EventHead & EventPayload & Provenance;
 
 const NO_NODES: ReadonlySet<SourceId> = new Set(['lab', 'load', 'recorder']);
 

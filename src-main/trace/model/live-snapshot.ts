@@ -14,6 +14,8 @@ export interface LiveRule {
   checked: number;
   /** How often it was broken; of many, only the first are among the findings. */
   violations: number;
+  /** Why the verdict is unknown. */
+  reason?: string | null;
 }
 
 /** What is known of the rules while the run lasts. */

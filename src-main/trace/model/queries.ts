@@ -7,6 +7,7 @@ import type { BallotAnswers } from './ballot-answers.ts';
 import type { BallotCount, BallotCrowd, BallotRow } from './ballots.ts';
 import type { Columns } from './columns.ts';
 import type { CourseScope, CourseStep } from './course.ts';
+import type { Coverage } from './coverage.ts';
 import type {
   EventId,
   EventKind,
@@ -74,6 +75,8 @@ export interface TraceInfo {
   scenario: string | null;
   versions: Record<string, string>;
   machine: { os: string; cpu: string; cores: number };
+  /** What the trace observed. A count of something that it did not observe is 0, and means nothing. */
+  coverage: Coverage;
   /** Stretches of which nothing but the course is left, where only windows around findings were kept. */
   forgotten: Stretch[];
   /** The run that this one was forked from, and at which moment of it; null: it began by itself. */

@@ -5,6 +5,8 @@ import { makeScratch, type Scratch } from '../../runtime/scratch.ts';
 import { isEarlier, migrateFile } from '../migrate/migrate-file.ts';
 import { migrate } from '../migrate/migrate.ts';
 import { recorderAlive } from '../../runtime/liveness.ts';
+import { coverageOf } from '../coverage-rows.ts';
+import type { Coverage } from '../model/coverage.ts';
 import { protocolIn } from '../run-row.ts';
 import { openDatabase } from '../sqlite.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
@@ -33,6 +35,7 @@ export class TraceConnection {
   readonly #statements = new Map<string, SqliteStatement>();
   readonly #temporary: Scratch | undefined;
   #protocol: string | undefined;
+  #coverage: Coverage | undefined;
 
   /** @throws TraceRefused */
   constructor(file: string, { foreign = false, anyVersion = false }: ConnectionOptions = {}) {
@@ -60,6 +63,11 @@ export class TraceConnection {
   get protocol(): string {
     this.#protocol ??= protocolIn(this.database);
     return this.#protocol;
+  }
+
+  get coverage(): Coverage {
+    this.#coverage ??= coverageOf(this.database);
+    return this.#coverage;
   }
 
   /** Prepared once a connection. */

@@ -7,6 +7,7 @@ import { APPLICATION_ID, SCHEMA_VERSION, createTables } from '../schema.ts';
 import { openDatabase, syncToPlatter } from '../sqlite.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 import { recorderAlive, recorderToken } from '../../runtime/liveness.ts';
+import { insertCoverage } from '../coverage-rows.ts';
 
 /** What grew while somebody held on to the trace is given back to the disk. */
 const WAL_KEPT_BYTES = 32 * 1024 * 1024;
@@ -121,6 +122,7 @@ export function makeTrace(database: SqliteDatabase, header: RunHeader): void {
   database.transaction(() => {
     createTables(database);
     insertRun(database, header);
+    insertCoverage(database, header.coverage);
     // With the rest, or for a moment it would look like a run that its recorder left behind.
     claim(database);
   })();

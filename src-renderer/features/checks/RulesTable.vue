@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
+import { outcomeOf } from '../../../src-main/api/index.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useViewStore } from '../../stores/view.ts';
 import { count } from '../../wording/figures.ts';
@@ -15,10 +16,11 @@ const run = useRunStore();
 const view = useViewStore();
 const rows = computed(() => {
   const known: readonly RuleRow[] = props.rules;
-  if (known.length > 0) return known.map((rule) => ({ ...rule, ...ruleText(rule.id, run.protocol) }));
+  if (known.length > 0)
+    return known.map((rule) => ({ ...rule, outcome: outcomeOf(rule), ...ruleText(rule.id, run.protocol) }));
   return ruleIdsOf(run.protocol).map((id) => ({
     id,
-    verdict: null,
+    outcome: null,
     checked: null,
     violations: 0,
     reason: null,
@@ -39,7 +41,7 @@ const rows = computed(() => {
     </thead>
     <tbody>
       <tr v-for="row in rows" :key="row.id" class="hover:bg-s2" :data-rule="row.id">
-        <td class="align-top leading-7"><VerdictMark :verdict="row.verdict" :faint="row.checked === 0" /></td>
+        <td class="align-top leading-7"><VerdictMark :outcome="row.outcome" /></td>
         <td class="py-1.5">
           <button
             type="button"
@@ -60,7 +62,7 @@ const rows = computed(() => {
           >
             {{ row.violations === 1 ? 'broken once' : `broken ${count(row.violations)} times` }}
           </button>
-          <span v-if="row.verdict === 'unknown' && row.reason" class="block text-t2">
+          <span v-if="row.outcome === 'unknown' && row.reason" class="block text-t2">
             Unknown because {{ row.reason }}.
           </span>
           <span v-if="row.measured" class="block text-t2">{{ row.measured }}</span>

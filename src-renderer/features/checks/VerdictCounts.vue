@@ -1,24 +1,23 @@
 <script setup lang="ts">
 import { computed } from 'vue';
+import { countOutcomes } from '../../../src-main/api/index.ts';
 import { counted } from '../../wording/figures.ts';
-import { VERDICTS } from '../../wording/verdicts.ts';
+import { OUTCOMES } from '../../wording/verdicts.ts';
 import type { RuleRow } from './known-checks.ts';
 import VerdictMark from './VerdictMark.vue';
 
-/** How many rules were broken, are unknown, and hold. */
+/** How many rules have each outcome. */
 const props = defineProps<{ rules: readonly RuleRow[] }>();
-const counts = computed(() =>
-  VERDICTS.map((verdict) => ({
-    verdict,
-    rules: props.rules.filter((rule) => rule.verdict === verdict).length,
-  })).filter(({ rules }) => rules > 0),
-);
+const counts = computed(() => {
+  const byOutcome = countOutcomes(props.rules);
+  return OUTCOMES.map((outcome) => ({ outcome, rules: byOutcome[outcome] })).filter(({ rules }) => rules > 0);
+});
 </script>
 
 <template>
   <ul class="flex min-h-7 items-center gap-4" aria-label="Verdicts">
-    <li v-for="one in counts" :key="one.verdict" class="flex items-center gap-1.5">
-      <VerdictMark :verdict="one.verdict" />
+    <li v-for="one in counts" :key="one.outcome" class="flex items-center gap-1.5">
+      <VerdictMark :outcome="one.outcome" />
       <span>{{ counted(one.rules, 'rule') }}</span>
     </li>
     <li v-if="counts.length === 0" class="text-t2">Not checked yet</li>

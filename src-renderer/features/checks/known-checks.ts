@@ -8,9 +8,9 @@ import type {
   ShownFinding,
   TraceCheck,
 } from '../../../src-main/api/index.ts';
-import { LINEARIZABILITY, stalenessText, wordsOf } from '../../../src-main/api/index.ts';
+import { LINEARIZABILITY, outcomeOf, stalenessText, wordsOf } from '../../../src-main/api/index.ts';
 import type { SelectedItem } from '../../stores/selection.ts';
-import { RULE_IDS, VERDICTS } from '../../wording/verdicts.ts';
+import { OUTCOMES, RULE_IDS } from '../../wording/verdicts.ts';
 
 export interface RuleRow extends LiveRule {
   /** Why it is unknown. */
@@ -32,12 +32,12 @@ export function selectedBy({ event, operation }: ListedFinding): SelectedItem | 
   return event === null ? null : { kind: 'event', id: event };
 }
 
-/** Violated ones first, then those that are unknown, each in the order of the documentation. What is live is newer than any check. */
+/** Sorted by outcome, violated rules first, then in the order of the documentation. What is live is newer than any check. */
 export function ruleRows(check: TraceCheck | null, live: LiveChecks | null): readonly RuleRow[] {
   const reasons = new Map(check?.rules.map(({ id, reason }) => [id, reason]));
   const known: readonly RuleRow[] = live?.rules.map((rule) => ({
     ...rule,
-    reason: reasons.get(rule.id) ?? null,
+    reason: rule.reason ?? reasons.get(rule.id) ?? null,
   })) ?? [...(check?.rules ?? []), ...(check === null ? [] : [linearizabilityRow(check)])];
   const staleness = check?.staleness ?? null;
   const rows = known.map((rule) =>
@@ -45,8 +45,8 @@ export function ruleRows(check: TraceCheck | null, live: LiveChecks | null): rea
       ? { ...rule, measured: stalenessText(staleness, wordsOf(check?.protocol ?? 'raft')) }
       : rule,
   );
-  const place = ({ id, verdict }: RuleRow): number =>
-    VERDICTS.indexOf(verdict) * RULE_IDS.length + RULE_IDS.indexOf(id);
+  const place = (rule: RuleRow): number =>
+    OUTCOMES.indexOf(outcomeOf(rule)) * RULE_IDS.length + RULE_IDS.indexOf(rule.id);
   return rows.toSorted((a, b) => place(a) - place(b));
 }
 

@@ -19,10 +19,10 @@ const selection = useSelectionStore();
 const election = computed(() => history.latest);
 const parts = computed(() => {
   const it = election.value;
-  return it ? `${run.words.named(it.term)}: ${electionSum(it, run.words)}` : '';
+  return it ? `${run.words.named(it.term)}: ${electionSum(it, run.words, run.coverage)}` : '';
 });
 const sentence = computed(() =>
-  election.value ? electionBanner(election.value, displayed.atNs, run.isFromLogs) : '',
+  election.value ? electionBanner(election.value, displayed.atNs, run.coverage) : '',
 );
 
 /** A leader whose messages are held commits once somebody delivers them. */
@@ -47,7 +47,10 @@ function replay(): void {
     class="flex min-h-7 items-center rounded border border-line bg-s1 px-2.5"
     data-testid="election-chip"
   >
-    <span>{{ stretchSentence(history.interruption, displayed.atNs, run.words) }}{{ whileHeld }}</span>
+    <span
+      >{{ stretchSentence(history.interruption, displayed.atNs, run.words, run.coverage)
+      }}{{ whileHeld }}</span
+    >
   </div>
   <div
     v-else-if="election"

@@ -4,7 +4,7 @@ import type { Divergence, Parting, RunCosts } from '../../../src-main/api/index.
 import InspectorSection from '../../components/InspectorSection.vue';
 import { formatMoment } from '../../wording/time.ts';
 import type { RunInFigures } from './figures-table.ts';
-import { differenceText, figuresTable, figureText, ratioText, rowName } from './figures-table.ts';
+import { differenceText, figuresTable, ratioText, rowName, sideText } from './figures-table.ts';
 
 /** Both runs in numbers, and where each node's course parts. */
 const props = defineProps<{
@@ -58,8 +58,8 @@ const moment = (parting: Parting, side: 'a' | 'b'): string => {
           >
             {{ rowName(row) }}
           </th>
-          <td class="mono text-right whitespace-nowrap">{{ figureText(row.a, row.unit) }}</td>
-          <td class="mono text-right whitespace-nowrap">{{ figureText(row.b, row.unit) }}</td>
+          <td class="mono text-right whitespace-nowrap">{{ sideText(row, 'a') }}</td>
+          <td class="mono text-right whitespace-nowrap">{{ sideText(row, 'b') }}</td>
           <td class="mono text-right whitespace-nowrap text-t2">{{ differenceText(row) }}</td>
           <td class="mono text-right whitespace-nowrap text-t2">{{ ratioText(row) }}</td>
         </tr>

@@ -1,13 +1,15 @@
 /** The figures of two runs side by side. Pure. */
-import { leaderlessMs, wordsOf } from '../../../src-main/api/index.ts';
+import { certaintyOf, COST_MEASURES, leaderlessMs, wordsOf } from '../../../src-main/api/index.ts';
 import type {
   BallotCount,
+  Certainty,
   ElectionRow,
   LeaderlessRow,
   OperationFigures,
   ProtocolWords,
   RunCosts,
   RunFigures,
+  RunMeasure,
   TraceInfo,
 } from '../../../src-main/api/index.ts';
 import { median } from '../../components/charts/series.ts';
@@ -31,6 +33,8 @@ export interface FiguresRow {
   readonly b: number | null;
   /** mean: what something comes to on the average. */
   readonly unit: 'count' | 'mean' | 'ms' | 's';
+  /** Absent if both values are exact. An unknown value is null. */
+  readonly certainty?: Readonly<Record<'a' | 'b', Certainty>>;
 }
 
 export interface FiguresGroup {
@@ -41,28 +45,52 @@ export interface FiguresGroup {
 /** Elections told one by one; a run may have thousands. */
 const ELECTIONS_SHOWN = 12;
 
+/** Marks each value of a row as a lower bound or as unknown, by the coverage of its run. */
+type Qualify = (measure: RunMeasure, row: FiguresRow) => FiguresRow;
+
+function qualifier(runA: RunInFigures, runB: RunInFigures): Qualify {
+  return (measure, row) => {
+    const a = certaintyOf(measure, runA.info.coverage, row.a);
+    const b = certaintyOf(measure, runB.info.coverage, row.b);
+    if (a === 'exact' && b === 'exact') return row;
+    return {
+      ...row,
+      a: a === 'unknown' ? null : row.a,
+      b: b === 'unknown' ? null : row.b,
+      certainty: { a, b },
+    };
+  };
+}
+
 export function figuresTable(a: RunInFigures, b: RunInFigures): FiguresGroup[] {
+  const qualify = qualifier(a, b);
   const row = (
     name: string,
     of: (run: RunInFigures) => number | null,
     unit: FiguresRow['unit'] = 'count',
-  ): FiguresRow => ({ name, a: of(a), b: of(b), unit });
+    measure?: RunMeasure,
+  ): FiguresRow => {
+    const plain = { name, a: of(a), b: of(b), unit };
+    return measure === undefined ? plain : qualify(measure, plain);
+  };
   const [inA, inB] = [wordsOf(a.info.protocol), wordsOf(b.info.protocol)];
   const led = [inA, inB].filter(({ isLed }) => isLed);
   const splitVotes = [...new Set(led.map((words) => words.splitVotes))].join(' or ');
   return [
     {
       title: 'Cost',
-      rows: COSTS.map(([name, of, unit]) => row(name, ({ costs }) => costs?.[of] ?? null, unit)),
+      rows: COSTS.map(([name, of, unit]) =>
+        row(name, ({ costs }) => costs?.[of] ?? null, unit, COST_MEASURES[of]),
+      ),
     },
     {
       title: 'Run',
       rows: [
-        row('duration', ({ info }) => info.durationNs / 1e9, 's'),
-        row('nodes', ({ info }) => info.nodes.length),
+        row('duration', ({ info }) => info.durationNs / 1e9, 's', 'duration'),
+        row('nodes', ({ info }) => info.nodes.length, 'count', 'nodes'),
         // Numbers of other protocols count something else.
-        ...(inA === inB ? [termRow(a, b, inA)] : []),
-        row('faults', ({ info }) => info.faults),
+        ...(inA === inB ? [qualify('highestTerm', termRow(a, b, inA))] : []),
+        row('faults', ({ info }) => info.faults, 'count', 'faults'),
         row('findings', ({ info }) => info.findings),
         row('gaps', ({ info }) => info.gaps),
       ],
@@ -76,28 +104,46 @@ export function figuresTable(a: RunInFigures, b: RunInFigures): FiguresGroup[] {
               row(
                 'elections',
                 ofLed(({ elections }) => elections.length),
+                'count',
+                'elections',
               ),
               row(
                 splitVotes,
                 ofLed(({ elections }) => sum(elections.map(({ splitVotes }) => splitVotes))),
+                'count',
+                'splitVotes',
               ),
-              row('median leaderless time', ({ leaderless }) => median(leaderlessTimes(leaderless)), 'ms'),
-              row('longest leaderless time', ({ leaderless }) => most(leaderlessTimes(leaderless)), 'ms'),
-              row('median detection', middle('detectionMs'), 'ms'),
-              row('median campaign', middle('campaignMs'), 'ms'),
-              row('median first commit', middle('firstCommitMs'), 'ms'),
+              row(
+                'median leaderless time',
+                ({ leaderless }) => median(leaderlessTimes(leaderless)),
+                'ms',
+                'leaderless',
+              ),
+              row(
+                'longest leaderless time',
+                ({ leaderless }) => most(leaderlessTimes(leaderless)),
+                'ms',
+                'leaderless',
+              ),
+              row('median detection', middle('detectionMs'), 'ms', 'detection'),
+              row('median campaign', middle('campaignMs'), 'ms', 'campaign'),
+              row('median first commit', middle('firstCommitMs'), 'ms', 'firstCommit'),
               row(
                 'clients waited, longest',
                 ({ elections }) => most(elections.map((one) => one.downtimeMs)),
                 'ms',
+                'downtime',
               ),
             ],
           },
         ]
       : []),
     ...electionGroups(a, b),
-    { title: 'Operations', rows: operationRows(a, b) },
-    { title: 'Messages sent', rows: messageRows(a, b) },
+    {
+      title: 'Operations',
+      rows: operationRows(a, b).map((one) => qualify(one.unit === 'ms' ? 'latency' : 'operations', one)),
+    },
+    { title: 'Messages sent', rows: messageRows(a, b).map((one) => qualify('messages', one)) },
   ];
 }
 
@@ -153,6 +199,7 @@ function termRow(a: RunInFigures, b: RunInFigures, { term, number }: ProtocolWor
 /** The first with the first, the second with the second. */
 function electionGroups(runA: RunInFigures, runB: RunInFigures): FiguresGroup[] {
   const [a, b] = [runA.elections, runB.elections];
+  const qualify = qualifier(runA, runB);
   const who = ({ info }: RunInFigures, row: ElectionRow | undefined): string => {
     const words = wordsOf(info.protocol);
     return row ? `${row.leader} in ${words.named(row.term)}` : 'none';
@@ -160,20 +207,19 @@ function electionGroups(runA: RunInFigures, runB: RunInFigures): FiguresGroup[] 
   const shown = Math.min(Math.max(a.length, b.length), ELECTIONS_SHOWN);
   return Array.from({ length: shown }, (_, at) => {
     const [inA, inB] = [a[at], b[at]];
-    const row = (name: string, of: (election: ElectionRow) => number | null): FiguresRow => ({
-      name,
-      a: inA ? of(inA) : null,
-      b: inB ? of(inB) : null,
-      unit: 'ms',
-    });
+    const row = (
+      name: string,
+      of: (election: ElectionRow) => number | null,
+      measure: RunMeasure,
+    ): FiguresRow => qualify(measure, { name, a: inA ? of(inA) : null, b: inB ? of(inB) : null, unit: 'ms' });
     return {
       title: `Election ${at + 1}: ${who(runA, inA)} / ${who(runB, inB)}`,
       rows: [
-        row('leaderless time', leaderlessMs),
-        row('detection', ({ detectionMs }) => detectionMs),
-        row('campaign', ({ campaignMs }) => campaignMs),
-        row('first commit', ({ firstCommitMs }) => firstCommitMs),
-        row('clients waited', ({ downtimeMs }) => downtimeMs),
+        row('leaderless time', leaderlessMs, 'leaderless'),
+        row('detection', ({ detectionMs }) => detectionMs, 'detection'),
+        row('campaign', ({ campaignMs }) => campaignMs, 'campaign'),
+        row('first commit', ({ firstCommitMs }) => firstCommitMs, 'firstCommit'),
+        row('clients waited', ({ downtimeMs }) => downtimeMs, 'downtime'),
       ],
     };
   });
@@ -242,14 +288,22 @@ export function figureText(value: number | null, unit: FiguresRow['unit']): stri
         : count(Math.round(value));
 }
 
+/** The value of one run: `12.3`, `≥ 12.3` or `unknown`. */
+export function sideText(row: FiguresRow, side: 'a' | 'b'): string {
+  const certainty = row.certainty?.[side] ?? 'exact';
+  if (certainty === 'unknown') return 'unknown';
+  const text = figureText(row[side], row.unit);
+  return certainty === 'at-least' && row[side] !== null ? `≥ ${text}` : text;
+}
+
 /** `detection, ms` */
 export function rowName({ name, unit }: FiguresRow): string {
   return unit === 'count' || unit === 'mean' ? name : `${name}, ${unit}`;
 }
 
-/** `+12.3`, `−4`; a dash where one side has none, `same` where both read alike. */
-export function differenceText({ a, b, unit }: FiguresRow): string {
-  if (a === null || b === null) return '–';
+/** `+12.3`, `−4`; a dash unless both values are exact, `same` where both read alike. */
+export function differenceText({ a, b, unit, certainty }: FiguresRow): string {
+  if (a === null || b === null || certainty !== undefined) return '–';
   if (figureText(a, unit) === figureText(b, unit)) return 'same';
   // A difference has as many digits as the figures themselves.
   const isWhole = unit === 'mean' && Math.max(a, b) >= 100;
@@ -258,7 +312,8 @@ export function differenceText({ a, b, unit }: FiguresRow): string {
 }
 
 /** How many times A's figure B's is: `×1.25`; empty where that says nothing. */
-export function ratioText({ a, b, unit }: FiguresRow): string {
+export function ratioText({ a, b, unit, certainty }: FiguresRow): string {
+  if (certainty !== undefined) return '';
   if (a === null || b === null || a <= 0 || b < 0 || figureText(a, unit) === figureText(b, unit)) return '';
   const ratio = b / a;
   return `×${ratio >= 100 ? Math.round(ratio) : Number(ratio.toPrecision(3))}`;

@@ -20,7 +20,7 @@ export const useEndingStore = defineStore('ending', () => {
   const verdict = computed(() => (isOver.value ? run.summary?.verdict : undefined));
   const { answer } = useAsked('keyMoments', () => (isOver.value ? {} : null));
   // Logs of servers tell of no clients, and an incident is often more than one loss.
-  const { answer: stretches } = useAsked('leaderless', () => (isOver.value && run.isFromLogs ? {} : null));
+  const { answer: stretches } = useAsked('leaderless', () => (isOver.value && !run.hasClients ? {} : null));
   const moments = computed(() =>
     answer.value === null
       ? []

@@ -92,7 +92,7 @@ const operations = computed(() => displayed.state?.operations ?? null);
       </dd>
       <template v-if="!run.hasClients">
         <dt class="text-t2">clients</dt>
-        <dd>not told</dd>
+        <dd>unknown</dd>
       </template>
       <template v-else>
         <dt class="text-t2">workload</dt>

@@ -1,17 +1,30 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { hasBallots, leaderlessMs, toldCommand } from '../../../src-main/api/index.ts';
+import {
+  certaintyOf,
+  hasBallots,
+  leaderlessMs,
+  measureText,
+  qualified,
+  termText,
+  toldCommand,
+} from '../../../src-main/api/index.ts';
 import type { ElectionRow } from '../../../src-main/api/index.ts';
 import FactList from '../../components/FactList.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { electionEndNs, findElection } from '../../drawing/spans.ts';
 import { useAsked } from '../../stores/asked.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
-import { isSilenceUntold } from '../../stores/elections.ts';
 import { useRunClock } from '../../stores/run-clock.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
-import { electionHeadline, electionParts } from '../../wording/election-times.ts';
+import {
+  electionHeadline,
+  electionParts,
+  electionTerm,
+  firstCommitText,
+  votersText,
+} from '../../wording/election-times.ts';
 import { elapsed } from '../../wording/figures.ts';
 import { formatMoment } from '../../wording/time.ts';
 import BallotFill from './BallotFill.vue';
@@ -42,24 +55,23 @@ const { answer: chain } = useAsked('chain', () =>
   election.value ? { id: election.value.event, limit: CHAIN_ROWS } : null,
 );
 
-const isUntold = computed(() => run.isFromLogs && election.value !== null && isSilenceUntold(election.value));
+/** Without recorded faults, the loss of a leader is explained from what its server logged. */
+const hasFaults = computed(() => run.coverage.faults !== 'none');
 
 const phases = computed(() => {
   const row = election.value;
   if (!row) return [];
   const ms = [row.detectionMs, row.campaignMs, row.firstCommitMs ?? 0];
   const { detection, campaign, commit } = electionParts(row);
-  const { firstCommit, nothingToCommit } = run.words;
-  const never = run.isFromLogs ? 'not told' : 'never';
-  const noCommit = row.firstCommitNs === null ? never : nothingToCommit;
+  const { coverage, words } = run;
   const total = Math.max(leaderlessMs(row), Number.EPSILON);
   const texts = [
-    isUntold.value ? 'not told' : `${detection} ms`,
-    `${campaign} ms`,
-    row.firstCommitMs === null ? noCommit : `${commit} ms`,
+    measureText('detection', coverage, row.detectionMs, () => `${detection} ms`),
+    measureText('campaign', coverage, row.campaignMs, () => `${campaign} ms`),
+    firstCommitText(row, `${commit} ms`, words, coverage),
   ];
   const from = [row.startedNs, Math.max(row.firstCandidacyNs, row.startedNs), row.electedNs];
-  return ['detection', 'campaign', firstCommit].map((name, at) => ({
+  return ['detection', 'campaign', words.firstCommit].map((name, at) => ({
     name,
     tone: ['bg-follower', 'bg-candidate', 'bg-ok'][at] ?? '',
     text: texts[at] ?? '',
@@ -71,17 +83,20 @@ const phases = computed(() => {
 const facts = computed(() => {
   const row = election.value;
   if (!row) return [];
-  const { words } = run;
+  const { words, coverage } = run;
   return [
-    { name: words.term, value: words.number(row.term) },
+    { name: words.term, value: electionTerm(row, words) },
     { name: 'before', value: row.previousLeader ? `${row.previousLeader} led` : 'no leader' },
     { name: words.candidates, value: row.candidates.join(', ') },
-    { name: `${words.votes} from`, value: row.voters.join(', ') },
-    { name: words.splitVotes, value: String(row.splitVotes) },
+    { name: `${words.votes} from`, value: votersText(row, coverage) },
+    { name: words.splitVotes, value: measureText('splitVotes', coverage, row.splitVotes) },
     { name: 'elected', value: formatMoment(row.electedNs, 6) },
     {
       name: 'clients waited',
-      value: row.downtimeMs === null ? 'not measurable' : elapsed(row.downtimeMs * 1e6),
+      value: qualified(
+        row.downtimeMs === null ? 'not measurable' : elapsed(row.downtimeMs * 1e6),
+        certaintyOf('downtime', coverage),
+      ),
     },
   ];
 });
@@ -123,7 +138,7 @@ const before = computed(() => {
 });
 /** In logs of servers: how it handed over, and what ended its office. */
 const { answer: lastWords } = useAsked('events', () =>
-  run.isFromLogs && before.value
+  !hasFaults.value && before.value
     ? {
         fromNs: before.value.electedNs + 1,
         toNs: (run.info?.durationNs ?? 0) + 1,
@@ -157,7 +172,7 @@ const ENDS = { killed: 'was killed', stopped: 'was stopped', crashed: 'crashed',
 /** What was done to the leader before in the moment in which it was lost. */
 const { answer: deeds } = useAsked('events', () => {
   const lostNs = election.value?.lostNs ?? null;
-  return run.isFromLogs || lostNs === null
+  return !hasFaults.value || lostNs === null
     ? null
     : {
         fromNs: lostNs,
@@ -182,7 +197,7 @@ function lossOf(row: ElectionRow): string {
   if (handedOver.value)
     return `${previousLeader ?? 'The leader'} handed over: it told ${leader} to stand for election at once.`;
   if (!previousLeader) return 'There was no leader yet.';
-  if (run.isFromLogs) return lossInLogs(row);
+  if (!hasFaults.value) return lossInLogs(row);
   if (lostNs !== null && firstCandidacyNs >= lostNs)
     return `${previousLeader} ${deedTo(previousLeader) ?? `could no longer ${toCommit}`} at ${formatMoment(lostNs, 4)}; the first node ${stood} ${electionParts(row).detection} ms later (detection). ${noticing.value}`;
   return `${previousLeader} could still ${toCommit} until ${row.candidates.join(' and ')} ${stood} and took its quorum away.`;
@@ -196,7 +211,9 @@ const story = computed(() => {
     row.splitVotes === 0
       ? ''
       : ` ${row.splitVotes === 1 ? `One ${words.term}` : `${row.splitVotes} ${words.terms}`} ended ${words.tie}, and randomised timers broke the tie.`;
-  return `${lossOf(row)}${split} ${row.leader} won ${words.named(row.term)} with ${row.voters.length} ${words.votes}.`;
+  const votes =
+    certaintyOf('voters', run.coverage) === 'exact' ? ` with ${row.voters.length} ${words.votes}` : '';
+  return `${lossOf(row)}${split} ${row.leader} won ${row.term === 0 ? termText(0) : words.named(row.term)}${votes}.`;
 });
 </script>
 
@@ -206,10 +223,10 @@ const story = computed(() => {
     <template v-else-if="election">
       <div class="mb-1.5 flex flex-wrap items-baseline gap-2">
         <h3 class="text-title font-semibold">
-          {{ election.leader }} leads {{ run.words.term }} {{ run.words.number(election.term) }}
+          {{ election.leader }} leads {{ run.words.term }} {{ electionTerm(election, run.words) }}
         </h3>
       </div>
-      <p v-if="!isUntold" class="mb-2">{{ electionHeadline(election) }}</p>
+      <p class="mb-2">{{ electionHeadline(election, run.coverage) }}</p>
       <div class="mb-1.5 flex h-2 overflow-hidden rounded-sm bg-s3" aria-hidden="true">
         <span
           v-for="phase in phases"

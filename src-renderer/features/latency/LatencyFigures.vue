@@ -1,12 +1,13 @@
 <script setup lang="ts">
 import { computed } from 'vue';
+import type { RunMeasure } from '../../../src-main/api/index.ts';
+import { certaintyOf, measureText } from '../../../src-main/api/index.ts';
 import { electionFigures } from '../../components/charts/series.ts';
 import type { Subject } from '../../components/charts/subjects.ts';
 import FigureStrip from '../../components/FigureStrip.vue';
 import { useRunStore } from '../../stores/run.ts';
 import { count } from '../../wording/figures.ts';
 import { formatMs } from '../../wording/time.ts';
-import { tellsTimes } from '../../wording/told-times.ts';
 import type { LatencyData } from './latency-data.ts';
 import { useMoments } from './moments.ts';
 
@@ -17,13 +18,15 @@ const show = useMoments(() => props.data);
 const figures = computed(() => {
   const found = electionFigures(props.data?.elections ?? [], props.data?.leaderless ?? []);
   const whole = props.data?.whole;
-  const hasTimes = tellsTimes(run.info);
   const answers = (...counts: readonly (number | undefined)[]): string =>
-    !run.hasClients ? '–' : counts.map((one) => count(one ?? 0)).join(' · ');
-  const ms = (value: number | null | undefined, subject: Subject) =>
-    value === null || value === undefined || !hasTimes
-      ? { value: '–', unit: '' }
-      : { value: formatMs(value), unit: 'ms', go: () => show(subject, value) };
+    counts.map((one) => count(one ?? 0)).join(' · ');
+  const ms = (value: number | null | undefined, subject: Subject, measure: RunMeasure) => {
+    const certainty = certaintyOf(measure, run.coverage, value);
+    if (certainty === 'unknown') return { value: 'unknown', unit: '' };
+    if (value === null || value === undefined) return { value: '–', unit: '' };
+    const bound = certainty === 'at-least' ? '≥ ' : '';
+    return { value: bound + formatMs(value), unit: 'ms', go: () => show(subject, value) };
+  };
   const sum = (of: 'chosen' | 'outbid'): string =>
     count((props.data?.ballots ?? []).reduce((total, ballots) => total + ballots[of], 0));
   const ballots = [
@@ -33,18 +36,18 @@ const figures = computed(() => {
   const elections = [
     {
       name: 'elections',
-      value: count(found.elections),
+      value: measureText('elections', run.coverage, found.elections, count),
       unit: found.splitVotes > 0 ? `${count(found.splitVotes)} ${run.words.split}` : '',
     },
-    { name: 'median leaderless time', ...ms(found.medianLeaderlessMs, 'leaderless') },
-    { name: 'clients waited, longest', ...ms(found.downtimeMaxMs, 'downtime') },
+    { name: 'median leaderless time', ...ms(found.medianLeaderlessMs, 'leaderless', 'leaderless') },
+    { name: 'clients waited, longest', ...ms(found.downtimeMaxMs, 'downtime', 'downtime') },
   ];
   const contests = run.words.isLed ? elections : ballots;
   if (!run.hasClients) return contests;
   return [
     ...contests,
-    { name: 'operation p50', ...ms(whole?.p50Ms, 'operation') },
-    { name: 'operation p99', ...ms(whole?.p99Ms, 'operation') },
+    { name: 'operation p50', ...ms(whole?.p50Ms, 'operation', 'latency') },
+    { name: 'operation p99', ...ms(whole?.p99Ms, 'operation', 'latency') },
     { name: 'acknowledged', value: answers(whole?.acknowledged), unit: '' },
     { name: 'failed · unknown', value: answers(whole?.failed, whole?.unknown), unit: '' },
   ];

@@ -1,9 +1,10 @@
 /** The checks of a report: every rule with its verdict, and what was found broken with what shows it. */
+import { countOutcomes, outcomeOf } from '../../../src-main/api/index.ts';
 import type { TraceCheck, TraceInfo } from '../../../src-main/api/index.ts';
 import { formatSelection } from '../../stores/selection.ts';
 import { counted } from '../../wording/figures.ts';
 import { formatMoment } from '../../wording/time.ts';
-import { ruleName, ruleText, VERDICT_WORDS } from '../../wording/verdicts.ts';
+import { ruleName, ruleText } from '../../wording/verdicts.ts';
 import { ruleRows, selectedBy } from '../checks/known-checks.ts';
 import { contradictionFigure } from './contradiction-figure.ts';
 import { html } from './markup.ts';
@@ -32,7 +33,7 @@ export function checks({ checked, findings, info }: ReportData, { redacted }: Re
   return html`<section aria-labelledby="findings">
     <h2 id="findings">Checks</h2>
     ${checked?.error !== undefined && html`<p class="warning">The run could not be checked: ${checked.error}</p>`}
-    ${findings.length === 0 ? nothing(info) : findings.map((finding) => found(finding, check, info, redacted))}
+    ${findings.length === 0 ? nothing(info, check) : findings.map((finding) => found(finding, check, info, redacted))}
     ${check !== null && verdicts(check, redacted)}
   </section>`;
 }
@@ -52,10 +53,11 @@ function verdicts(check: TraceCheck, redacted: boolean): Markup {
       <tbody>
         ${ruleRows(check, null).map(({ id, verdict, checked, reason, measured }) => {
           const { name, says, source } = ruleText(id, check.protocol);
+          const outcome = outcomeOf({ verdict, checked });
           const isTold = reason !== null && (!redacted || PLAIN_RULES.has(id));
           return html`<tr>
             <th scope="row">${name}</th>
-            <td class="${verdict}">${VERDICT_WORDS[verdict]}</td>
+            <td class="${outcome === 'not exercised' ? 'muted' : outcome}">${outcome}</td>
             ${numbers(checked)}
             <td>
               ${says} ${source}${verdict === 'unknown' && isTold && `. Unknown because ${reason}.`}
@@ -97,12 +99,13 @@ function found(finding: ReportFinding, check: TraceCheck | null, info: TraceInfo
   </article>`;
 }
 
-function nothing({ gaps }: TraceInfo): Markup {
+function nothing({ gaps }: TraceInfo, check: TraceCheck | null): Markup {
+  const { unknown } = countOutcomes(ruleRows(check, null));
   return html`<p class="muted">
     ${
       gaps > 0
         ? 'Nothing was found broken; with gaps in the recording, that proves little.'
         : 'Nothing was found broken.'
-    }
+    }${unknown > 0 && ` ${counted(unknown, 'rule is', 'rules are')} unknown.`}
   </p>`;
 }

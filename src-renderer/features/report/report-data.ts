@@ -65,6 +65,8 @@ export interface ReportData {
   readonly moments: readonly ReportMoment[];
   readonly elections: readonly ElectionRow[];
   readonly faults: readonly FaultRow[];
+  /** Crashes and stops of servers. Empty if the trace records faults. */
+  readonly exits: readonly EventDetail[];
   readonly figures: RunFigures;
   readonly totals: TraceTotals;
   /** Null where no check was wanted. */
@@ -94,6 +96,7 @@ export interface ReportWork {
   onProgress?(done: number, of: number): void;
 }
 
+const EXITS_MAX = 1_000;
 const BUCKETS = 160;
 /** Shorter buckets hold too few operations for a p99. */
 const BUCKET_NS_MIN = 20_000_000;
@@ -123,6 +126,17 @@ export async function gatherReport(
     moments,
     elections: (await ask('elections', {})).elections,
     faults: (await ask('faults', {})).faults,
+    exits:
+      info.coverage.faults === 'none'
+        ? (
+            await ask('events', {
+              fromNs: 0,
+              toNs: all.toNs + 1,
+              limit: EXITS_MAX,
+              filter: { kinds: ['process-exited'] },
+            })
+          ).events
+        : [],
     figures: await ask('figures', {}),
     totals: await ask('totals', {}),
     checked,

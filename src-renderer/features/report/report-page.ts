@@ -1,5 +1,14 @@
 /** A report as one page of HTML that needs nothing else: no script, no other file, no network. Pure. */
-import { protocolName, wordsOf } from '../../../src-main/api/index.ts';
+import type { TraceInfo } from '../../../src-main/api/index.ts';
+import {
+  certaintyOf,
+  coverageNotes,
+  isClientHistory,
+  measureText,
+  protocolName,
+  qualified,
+  wordsOf,
+} from '../../../src-main/api/index.ts';
 import type { Tokens } from '../../drawing/tokens.ts';
 import { bytes, count, counted } from '../../wording/figures.ts';
 import { formatMoment } from '../../wording/time.ts';
@@ -36,10 +45,7 @@ export function reportPage(data: ReportData, choice: ReportChoice, tokens: Token
         <main>
           <header>
             <h1>${info.title}</h1>
-            <p class="lead">
-              Report of a recorded run of ${counted(info.nodes.length, 'node')},
-              ${protocolName(info.protocol)}, profile ${info.profile}.
-            </p>
+            <p class="lead">${lead(info)}</p>
             ${warnings(data)} ${facts(data)}
           </header>
           ${isBroken && part('findings', () => checks(data, choice))}
@@ -55,6 +61,11 @@ export function reportPage(data: ReportData, choice: ReportChoice, tokens: Token
       </body>
     </html> `;
   return page.text;
+}
+
+function lead({ coverage, nodes, protocol, profile }: TraceInfo): string {
+  if (isClientHistory(coverage)) return 'Report of a client history.';
+  return `Report of a recorded run of ${counted(nodes.length, 'node')}, ${protocolName(protocol)}, profile ${profile}.`;
 }
 
 function warnings({ info, findings: listed }: ReportData): Markup[] {
@@ -82,26 +93,28 @@ function rulesBroken(findings: ReportData['findings']): string {
 }
 
 function facts({ info, figures: run, elections: held }: ReportData): Markup {
-  const { machine, versions } = info;
+  const { machine, versions, coverage } = info;
   const words = wordsOf(info.protocol);
-  // A trace that was made of a recording from elsewhere tells neither machine nor seed.
-  const isImported = machine.cores === 0;
+  const hasSetup = coverage.setup !== 'none';
+  const notes = coverageNotes(coverage);
   const rows: [string, string, wide?: boolean][] = [
-    ['started', utc(info.startedAt)],
-    ['length', formatMoment(info.durationNs, 3)],
-    ['nodes', info.nodes.join(', ')],
-    ['seed', isImported ? 'not known' : String(info.seed)],
-    ...(words.isLed ? [['elections', count(held.length)] as [string, string]] : []),
-    [`highest ${words.term}`, words.number(run.termMax)],
+    ['started', coverage.times === 'none' ? 'unknown' : utc(info.startedAt)],
+    ['length', measureText('duration', coverage, info.durationNs, (ns) => formatMoment(ns, 3))],
+    ['nodes', qualified(info.nodes.join(', '), certaintyOf('nodes', coverage))],
+    ['seed', hasSetup ? String(info.seed) : 'unknown'],
+    ...(words.isLed
+      ? [['elections', measureText('elections', coverage, held.length, count)] as [string, string]]
+      : []),
+    [`highest ${words.term}`, measureText('highestTerm', coverage, run.termMax, words.number)],
     ['events', count(info.events)],
-    ['messages', count(info.messages)],
+    ['messages', measureText('messages', coverage, info.messages, count)],
     ['recording', info.status === 'truncated' ? 'cut off' : info.status],
     ['gaps', count(info.gaps)],
     ['trace', bytes(info.fileBytes)],
     ['schema', `version ${info.schemaVersion}`],
     [
       'machine',
-      isImported ? 'not known' : `${machine.os}, ${machine.cpu}, ${counted(machine.cores, 'core')}`,
+      hasSetup ? `${machine.os}, ${machine.cpu}, ${counted(machine.cores, 'core')}` : 'unknown',
       true,
     ],
     [
@@ -113,6 +126,7 @@ function facts({ info, figures: run, elections: held }: ReportData): Markup {
     ],
     ['run', info.runId, true],
   ];
+  if (notes.length > 0) rows.push(['coverage', notes.join(' '), true]);
   return html`<dl>
     ${rows.map(
       ([name, value, wide]) =>

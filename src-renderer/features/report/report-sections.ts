@@ -1,6 +1,22 @@
 /** The parts of a report behind the marked moments: tables, a chart, and the settings. */
-import { leaderlessMs, wordsOf } from '../../../src-main/api/index.ts';
-import type { TraceInfo } from '../../../src-main/api/index.ts';
+import {
+  ASPECT_NAMES,
+  certaintyOf,
+  leaderlessMs,
+  measureText,
+  qualified,
+  wordsOf,
+} from '../../../src-main/api/index.ts';
+import type {
+  Aspect,
+  Coverage,
+  ElectionRow,
+  EventDetail,
+  ProtocolWords,
+  RunMeasure,
+  TraceInfo,
+} from '../../../src-main/api/index.ts';
+import { electionTerm, firstCommitText, votersText } from '../../wording/election-times.ts';
 import { faultTitle } from '../../wording/faults.ts';
 import { bytes, count, counted, milliseconds } from '../../wording/figures.ts';
 import { formatMoment } from '../../wording/time.ts';
@@ -14,11 +30,11 @@ export function elections(data: ReportData): Markup {
   const { elections: rows, info } = data;
   const words = wordsOf(info.protocol);
   if (!words.isLed) return ballots(data);
-  const ms = (value: number | null): string => (value === null ? '–' : milliseconds(value));
+  const { coverage } = info;
   return table({
     id: 'elections',
     title: 'Elections',
-    none: 'No leader was elected.',
+    none: emptyText('roles', coverage, 'No leader was elected.'),
     headings: [
       'leader',
       `#${words.term}`,
@@ -37,14 +53,38 @@ export function elections(data: ReportData): Markup {
       (row) =>
         html`<tr>
           <th scope="row">${row.leader}</th>
-          ${numbers(words.number(row.term))}
-          <td>${row.previousLeader ?? 'nobody'}</td>
-          ${numbers(formatMoment(row.electedNs, 4), ms(row.detectionMs), ms(row.campaignMs), row.firstCommitMs === null ? (row.firstCommitNs === null ? 'never' : words.nothingToCommit) : ms(row.firstCommitMs), ms(leaderlessMs(row)), ms(row.downtimeMs), row.splitVotes)}
-          <td>${row.voters.join(', ')}</td>
+          ${numbers(electionTerm(row, words))}
+          <td>${row.previousLeader ?? (coverage.roles === 'full' ? 'nobody' : 'unknown')}</td>
+          ${numbers(formatMoment(row.electedNs, 4), ...electionTimes(row, words, coverage))}
+          <td>${votersText(row, coverage)}</td>
           <td>${linkTo(info, row.startedNs, `election:${row.number}`)}</td>
         </tr>`,
     ),
   });
+}
+
+function electionTimes(row: ElectionRow, words: ProtocolWords, coverage: Coverage): string[] {
+  return [
+    msText('detection', coverage, row.detectionMs),
+    msText('campaign', coverage, row.campaignMs),
+    firstCommitText(row, milliseconds(row.firstCommitMs ?? 0), words, coverage),
+    msText('leaderless', coverage, leaderlessMs(row)),
+    msText('downtime', coverage, row.downtimeMs),
+    measureText('splitVotes', coverage, row.splitVotes, count),
+  ];
+}
+
+function msText(measure: RunMeasure, coverage: Coverage, ms: number | null): string {
+  return qualified(ms === null ? '–' : milliseconds(ms), certaintyOf(measure, coverage, ms));
+}
+
+/** The text of an empty section. `absent` says that nothing happened, which only full coverage can show. */
+function emptyText(aspect: Aspect, coverage: Coverage, absent: string): string {
+  if (coverage[aspect] === 'full') return absent;
+  const name = ASPECT_NAMES[aspect];
+  return coverage[aspect] === 'none'
+    ? `Unknown: the trace does not record ${name}.`
+    : `Unknown: none is recorded, but the trace records ${name} only in part.`;
 }
 
 /** Where nobody leads. */
@@ -64,64 +104,83 @@ function ballots({ totals }: ReportData): Markup {
   });
 }
 
-export function figures({ figures: run, totals, info }: ReportData): Markup {
-  const isPart = info.forgotten.length > 0;
-  const ms = (value: number | null): string => (value === null ? '–' : milliseconds(value));
-  const names = { ok: 'acknowledged', fail: 'failed', unknown: 'unknown', open: 'never ended' };
+export function figures(data: ReportData): Markup {
+  const { coverage } = data.info;
+  const unknown = (aspect: Aspect): Markup | false =>
+    coverage[aspect] === 'none' && html`<p class="muted">${emptyText(aspect, coverage, '')}</p>`;
   return html`<section aria-labelledby="figures">
     <h2 id="figures">Operations and messages</h2>
-    <div class="scroll">
-      <table>
-        <caption>
-          Client operations by outcome, and how long they took:
-          ${counted(totals.operations.invoked, 'operation')}${isPart && ', of which the table tells those that were kept'}.
-        </caption>
-        <thead>
-          <tr>
-            ${headings('outcome', '#operations', '#p50', '#p99')}
-          </tr>
-        </thead>
-        <tbody>
-          ${run.operations.map(
-            (row) =>
-              html`<tr>
-                <th scope="row">${names[row.outcome]}</th>
-                ${numbers(count(row.count), ms(row.p50Ms), ms(row.p99Ms))}
-              </tr>`,
-          )}
-        </tbody>
-      </table>
-    </div>
-    <div class="scroll">
-      <table>
-        <caption>
-          Messages by type: ${count(totals.messages.sent)} sent, ${count(totals.messages.delivered)}
-          delivered${isPart && '; the table tells of those that were kept'}.
-        </caption>
-        <thead>
-          <tr>
-            ${headings('type', '#sent', '#delivered', '#not delivered', '#bytes')}
-          </tr>
-        </thead>
-        <tbody>
-          ${run.messages.map(
-            (row) =>
-              html`<tr>
-                <th scope="row">${row.type}</th>
-                ${numbers(count(row.sent), count(row.delivered), count(row.sent - row.delivered), bytes(row.bytes))}
-              </tr>`,
-          )}
-        </tbody>
-      </table>
-    </div>
+    ${unknown('clients') || operationsTable(data)} ${unknown('messages') || messagesTable(data)}
   </section>`;
 }
 
+function operationsTable({ figures: run, totals, info }: ReportData): Markup {
+  const { coverage, forgotten } = info;
+  const names = { ok: 'acknowledged', fail: 'failed', unknown: 'unknown', open: 'never ended' };
+  const invoked = measureText('operations', coverage, totals.operations.invoked, (n) =>
+    counted(n, 'operation'),
+  );
+  return html`<div class="scroll">
+    <table>
+      <caption>
+        Client operations by outcome, and how long they took:
+        ${invoked}${forgotten.length > 0 && ', of which the table tells those that were kept'}.
+      </caption>
+      <thead>
+        <tr>
+          ${headings('outcome', '#operations', '#p50', '#p99')}
+        </tr>
+      </thead>
+      <tbody>
+        ${run.operations.map(
+          (row) =>
+            html`<tr>
+              <th scope="row">${names[row.outcome]}</th>
+              ${numbers(measureText('operations', coverage, row.count, count), msText('latency', coverage, row.p50Ms), msText('latency', coverage, row.p99Ms))}
+            </tr>`,
+        )}
+      </tbody>
+    </table>
+  </div>`;
+}
+
+function messagesTable({ figures: run, totals, info }: ReportData): Markup {
+  const { coverage, forgotten } = info;
+  const messages = (value: number): string => measureText('messages', coverage, value, count);
+  return html`<div class="scroll">
+    <table>
+      <caption>
+        Messages by type: ${messages(totals.messages.sent)} sent, ${messages(totals.messages.delivered)}
+        delivered${forgotten.length > 0 && '; the table tells of those that were kept'}.
+      </caption>
+      <thead>
+        <tr>
+          ${headings('type', '#sent', '#delivered', '#not delivered', '#bytes')}
+        </tr>
+      </thead>
+      <tbody>
+        ${run.messages.map(
+          (row) =>
+            html`<tr>
+              <th scope="row">${row.type}</th>
+              ${numbers(messages(row.sent), messages(row.delivered), measureText('undelivered', coverage, row.sent - row.delivered, count), measureText('messageBytes', coverage, row.bytes, bytes))}
+            </tr>`,
+        )}
+      </tbody>
+    </table>
+  </div>`;
+}
+
 export function latency({ buckets, elections: held, faults: injected, info }: ReportData): Markup {
-  const chart = latencyChart({ buckets, elections: held, faults: injected, endNs: info.durationNs });
+  const { coverage, durationNs: endNs } = info;
+  const isTimed = coverage.times !== 'none';
+  const chart = isTimed ? latencyChart({ buckets, elections: held, faults: injected, endNs }) : null;
+  const none = isTimed
+    ? emptyText('clients', coverage, 'No client operation was acknowledged.')
+    : 'Unknown: the source has no timestamps.';
   const content =
     chart === null
-      ? html`<p class="muted">No client operation was acknowledged.</p>`
+      ? html`<p class="muted">${none}</p>`
       : html`<figure>
           ${chart}
           <figcaption>
@@ -136,11 +195,12 @@ export function latency({ buckets, elections: held, faults: injected, info }: Re
   </section>`;
 }
 
-export function faults({ faults: rows, info }: ReportData): Markup {
+export function faults({ faults: rows, exits, info }: ReportData): Markup {
+  if (exits.length > 0) return processExits(exits, info);
   return table({
     id: 'faults',
     title: 'Faults',
-    none: 'Nothing was injected.',
+    none: emptyText('faults', info.coverage, 'Nothing was injected.'),
     headings: ['fault', '#from', '#to', 'parameters', ''],
     rows: rows.map(
       (row) =>
@@ -154,6 +214,26 @@ export function faults({ faults: rows, info }: ReportData): Markup {
   });
 }
 
+/** Takes the place of the faults in a trace that does not record them. */
+function processExits(exits: readonly EventDetail[], info: TraceInfo): Markup {
+  return table({
+    id: 'faults',
+    title: 'Faults',
+    none: '',
+    caption:
+      'The trace does not record faults. It shows these crashes and stops of servers; there may have been others.',
+    headings: ['event', '#at', ''],
+    rows: exits.map(
+      ({ id, text, event }) =>
+        html`<tr>
+          <th scope="row">${text}</th>
+          ${numbers(formatMoment(event.atNs, 4))}
+          <td>${linkTo(info, event.atNs, `event:${id}`)}</td>
+        </tr>`,
+    ),
+  });
+}
+
 /** `meanMs 20, jitterMs 5`; a partition's shape is in its title. */
 function parameterWords(parameters: object): string {
   const words = Object.entries(parameters).flatMap(([name, value]) =>
@@ -162,17 +242,18 @@ function parameterWords(parameters: object): string {
   return words.join(', ') || '–';
 }
 
-export function settings({ options, scenario }: TraceInfo, { redacted }: ReportChoice): Markup {
+export function settings({ options, scenario, coverage }: TraceInfo, { redacted }: ReportChoice): Markup {
   const script =
     scenario === null
-      ? html`<p class="muted">The run was no scenario: it was worked by hand.</p>`
+      ? coverage.setup !== 'none' &&
+        html`<p class="muted">The run was no scenario: it was worked by hand.</p>`
       : redacted
         ? html`<p class="muted">The scenario was left out.</p>`
         : html`<h3>Scenario</h3>
             <pre>${scenario}</pre>`;
   return html`<section aria-labelledby="settings">
     <h2 id="settings">Settings and scenario</h2>
-    <h3>Options of the replicas</h3>
+    <h3>${coverage.setup === 'none' ? 'Source of the trace' : 'Options of the replicas'}</h3>
     <pre>${JSON.stringify(options, null, 2)}</pre>
     ${script}
   </section>`;

@@ -39,7 +39,7 @@ export const useReportStore = defineStore('report', () => {
     try {
       const ask: AskRun = (query, params) => queryTrace(bridge, runId, query, params);
       const tokens = tokensOf('light');
-      const palette = makePalette(tokens, run.words);
+      const palette = makePalette(tokens, run.words, run.coverage);
       const choice = { sections: new Set(sections.value), redacted: redacted.value };
       const data = await gatherReport(
         {

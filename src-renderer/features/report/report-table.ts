@@ -11,6 +11,7 @@ export interface TablePart {
   id: ReportSection;
   title: string;
   none: string;
+  caption?: string;
   headings: readonly string[];
   rows: readonly Markup[];
 }
@@ -22,6 +23,12 @@ export function table(part: TablePart): Markup {
       ? html`<p class="muted">${part.none}</p>`
       : html`<div class="scroll">
           <table>
+            ${
+              part.caption !== undefined &&
+              html`<caption>
+                ${part.caption}
+              </caption>`
+            }
             <thead>
               <tr>
                 ${headings(...part.headings)}

@@ -55,7 +55,6 @@ const values = computed(() => {
   const given = answer.value;
   return given && isSlots.value ? indexes.value.map((_, at) => chosenValue(given, at)) : [];
 });
-const isUntold = computed(() => clusterState.nodes.every(({ logUntold }) => logUntold === true));
 const commitMax = computed(() => Math.max(0, ...rows.value.map((row) => row.commit)));
 
 function styleOf(cell: MatrixCell): Record<string, string> {
@@ -271,7 +270,7 @@ onUnmounted(dispose);
         </tfoot>
       </table>
       <p v-if="rows.length > 0 && lastIndex === 0" class="px-4 py-1 text-t3">
-        <template v-if="isUntold">The logs of these servers do not tell which entries they hold.</template>
+        <template v-if="run.coverage.logs === 'none'">This trace does not record log contents.</template>
         <template v-else>No {{ run.words.entry }} has been {{ run.words.appended }} at this moment.</template>
       </p>
       <p v-if="!isSlots && lastIndex > 0" class="sticky left-0 px-4 pb-1 text-small text-t2">

@@ -49,7 +49,7 @@ const overlayCanvas = ref<HTMLCanvasElement | null>(null);
 const gutterCanvas = ref<HTMLCanvasElement | null>(null);
 const visible = useSurfaceSize(frame);
 const scale = useDrawingScale();
-const palette = computed(() => makePalette(appearance.tokens, run.words));
+const palette = computed(() => makePalette(appearance.tokens, run.words, run.coverage));
 
 const faultRows = computed(() => props.data?.faults ?? []);
 const faults = computed(() =>
@@ -114,7 +114,7 @@ const scene = computed(() => ({ ...picture.value, names: names.value }));
 /** The gutter's words: a live state comes thirty times a second, what it says here changes seldom. */
 const rowWords = computed(() => ({
   ...gutterWords(moment.nodes, moment.clients, run.words),
-  ...(run.hasClients ? {} : { clients: 'not told' }),
+  ...(run.coverage.clients === 'none' ? { clients: 'unknown' } : {}),
   ruler: clocks.value ? 'causal steps' : timeScale.value.name,
 }));
 const rowWordsText = computed(() => JSON.stringify(rowWords.value));
@@ -165,7 +165,7 @@ const hovered = computed(() =>
 );
 const tip = computed(() =>
   hovered.value
-    ? tooltipText(hovered.value, props.data?.buckets ?? [], timeScale.value.write, run.words)
+    ? tooltipText(hovered.value, props.data?.buckets ?? [], timeScale.value.write, run.words, run.coverage)
     : null,
 );
 /** Beside the pointer, on the side with more room. */

@@ -5,6 +5,7 @@
 import { inject, provide } from 'vue';
 import type { InjectionKey } from 'vue';
 import type {
+  Coverage,
   NodeId,
   NodeState,
   ProtocolWords,
@@ -32,8 +33,7 @@ export interface ScopedRun extends ViewedRun {
   /** ISO 8601 wall clock of the run's start; null while the run is not known. */
   readonly startedAt: string | null;
   readonly words: ProtocolWords;
-  /** Whether its recording tells of clients. */
-  readonly hasClients: boolean;
+  readonly coverage: Coverage;
   query<Q extends QueryName>(name: Q, params: QueryParams<Q>): Promise<QueryAnswer<Q>>;
 }
 
@@ -109,8 +109,8 @@ function windowScope(): TimelineScope {
       get words() {
         return run.words;
       },
-      get hasClients() {
-        return run.hasClients;
+      get coverage() {
+        return run.coverage;
       },
       query: run.query,
     },

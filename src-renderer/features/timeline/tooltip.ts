@@ -1,6 +1,6 @@
 /** What the pointer is told about the thing under it: a title and a few facts. */
-import { RAFT_WORDS } from '../../../src-main/api/index.ts';
-import type { OperationBucket, ProtocolWords } from '../../../src-main/api/index.ts';
+import { FULL_COVERAGE, RAFT_WORDS } from '../../../src-main/api/index.ts';
+import type { Coverage, OperationBucket, ProtocolWords } from '../../../src-main/api/index.ts';
 import { electionTitle, interruptionTitle } from '../../drawing/spans.ts';
 import { electionSum, interruptionSum } from '../../wording/election-times.ts';
 import { ballotOutcome, ballotSentence, contestTitles } from '../../wording/ballots.ts';
@@ -22,6 +22,7 @@ export function tooltipText(
   buckets: readonly OperationBucket[],
   write: (atNs: number, decimals: number) => string = formatMoment,
   words: ProtocolWords = RAFT_WORDS,
+  coverage: Coverage = FULL_COVERAGE,
 ): TooltipText | null {
   switch (hit.kind) {
     case 'message': {
@@ -40,9 +41,15 @@ export function tooltipText(
       };
     }
     case 'election':
-      return { title: electionTitle(hit.election, words), lines: [electionSum(hit.election, words)] };
+      return {
+        title: electionTitle(hit.election, words),
+        lines: [electionSum(hit.election, words, coverage)],
+      };
     case 'interruption':
-      return { title: interruptionTitle(hit.stretch, words), lines: [interruptionSum(hit.stretch, words)] };
+      return {
+        title: interruptionTitle(hit.stretch, words),
+        lines: [interruptionSum(hit.stretch, words, coverage)],
+      };
     case 'contest':
       return {
         title: contestTitles(hit.contest, words)[0] ?? '',

@@ -6,6 +6,8 @@ import {
   modelOf,
 } from '../../../src-main/checks/model/linearizability/models/index.ts';
 import { RULE_BOOK, RULE_IDS, ruleIn, rulesOf } from '../../../src-main/checks/model/rule-book.ts';
+import { RULE_NEEDS } from '../../../src-main/checks/model/rule-needs.ts';
+import { aspectList } from '../../../src-main/trace/model/coverage.ts';
 import { RULE_EVIDENCE } from '../../../src-main/checks/model/rule-evidence.ts';
 import { code, table } from './markdown.ts';
 import type { TableMaker } from './tables.ts';
@@ -18,9 +20,15 @@ function rules(): string {
     const kept = Object.entries(PROTOCOLS).filter(([protocol]) => rulesOf(protocol).includes(id));
     const by =
       kept.length === Object.keys(PROTOCOLS).length ? 'all' : kept.map(([, title]) => title).join(', ');
-    return [`**${name}** ${code(id)}`, `${says} (${source})`, by, RULE_EVIDENCE[id]];
+    return [
+      `**${name}** ${code(id)}`,
+      `${says} (${source})`,
+      by,
+      aspectList(RULE_NEEDS[id], 'and'),
+      RULE_EVIDENCE[id],
+    ];
   });
-  return table(['rule', 'says', 'kept by', 'looks at'], rows);
+  return table(['rule', 'says', 'kept by', 'needs', 'looks at'], rows);
 }
 
 /** Where the words are others than those of Raft. */

@@ -14,6 +14,7 @@ import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import type { RunHeader } from '../../../src-main/trace/trace-messages.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { plainSchedule, watch } from './plain-schedule.ts';
+import { FULL_COVERAGE } from '../../../src-main/trace/model/coverage.ts';
 
 describe('random schedules', () => {
   it('break no rule of a sound Raft', async () => {
@@ -76,6 +77,7 @@ describe('the trace of a simulated run', () => {
     scenario: null,
     versions: {},
     machine: { os: 'none', cpu: 'none', cores: 1 },
+    coverage: FULL_COVERAGE,
   });
 
   it('opens like any other, holds every event, and says what was broken', async () => {

@@ -5,6 +5,7 @@ import { eventId } from '../../../src-main/trace/model/events.ts';
 import type { EventId, EventPayload } from '../../../src-main/trace/model/events.ts';
 import type { RunHeader } from '../../../src-main/trace/trace-messages.ts';
 import { SpoolWriter } from '../../../src-main/trace/spool/writer.ts';
+import { FULL_COVERAGE } from '../../../src-main/trace/model/coverage.ts';
 
 export const MS = 1_000_000;
 
@@ -21,6 +22,7 @@ export function sampleHeader(nodes = ['n1', 'n2', 'n3']): RunHeader {
     scenario: null,
     versions: { 'quorum-lab': '0.1.0' },
     machine: { os: 'linux', cpu: 'some', cores: 2 },
+    coverage: FULL_COVERAGE,
   };
 }
 

@@ -1,5 +1,6 @@
 /** What a check says of a small trace. */
 import type { Explanation, RuleVerdict, TraceCheck } from '../../../src-main/api/index.ts';
+import { FULL_COVERAGE } from '../../../src-main/trace/model/coverage.ts';
 
 /** On, off, and then on again for a client that should have seen off. */
 export function staleRead(changes: Partial<Explanation> = {}): Explanation {
@@ -32,6 +33,7 @@ export function traceCheck(
 ): TraceCheck {
   return {
     protocol: 'raft',
+    coverage: FULL_COVERAGE,
     rules,
     linearizability: {
       verdict: explanation === null ? 'linearizable' : 'not-linearizable',

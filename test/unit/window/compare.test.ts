@@ -24,6 +24,7 @@ import {
   figureText,
   ratioText,
   rowName,
+  sideText,
 } from '../../../src-renderer/features/compare/figures-table.ts';
 import type { FiguresRow, RunInFigures } from '../../../src-renderer/features/compare/figures-table.ts';
 import { linkSides } from '../../../src-renderer/features/compare/linked-sides.ts';
@@ -34,6 +35,8 @@ import { useOtherRunStore } from '../../../src-renderer/stores/other-run.ts';
 import { useRunStore } from '../../../src-renderer/stores/run.ts';
 import { useViewStore } from '../../../src-renderer/stores/view.ts';
 import { openWindow, OTHER_RUN, RUN, settle, summary } from './fake-lab.ts';
+import { FULL_COVERAGE } from '../../../src-main/trace/model/coverage.ts';
+import { formatCoverage } from '../../../src-main/trace/model/format-coverage.ts';
 
 function election(number: number, changes: Partial<ElectionRow> = {}): ElectionRow {
   return {
@@ -103,6 +106,7 @@ describe('figures side by side', () => {
   ): RunInFigures => ({
     info: {
       protocol: 'raft',
+      coverage: FULL_COVERAGE,
       durationNs: 4e9,
       nodes: ['n1', 'n2'],
       faults: 1,
@@ -120,6 +124,18 @@ describe('figures side by side', () => {
         .filter((group) => title.test(group.title))
         .flatMap((group) => group.rows.map((row) => [row.name, row])),
     );
+
+  it('shows bounds and unknown values, and computes no difference from them', () => {
+    const own = run([election(1, { detectionMs: 150 })]);
+    const logs = { ...own, info: { ...own.info, coverage: formatCoverage('server-logs', true) } };
+    const shown = (title: RegExp, name: string): string[] => {
+      const row = rows(own, logs, title)[name];
+      return row ? [sideText(row, 'a'), sideText(row, 'b'), differenceText(row)] : [];
+    };
+    expect(shown(/^Election 1/, 'detection')).toEqual(['150', '≥ 150', '–']);
+    expect(shown(/^Run$/, 'faults')).toEqual(['1', 'unknown', '–']);
+    expect(shown(/^Operations$/, 'acknowledged')).toEqual(['0', 'unknown', '–']);
+  });
 
   it('pairs elections by their order, and a missing one has no figures', () => {
     const a = run([election(1), election(2, { detectionMs: 150, downtimeMs: 400, previousLeader: 'n1' })]);

@@ -5,6 +5,7 @@ import { useRunStore } from '../../../src-renderer/stores/run.ts';
 import { useTimelineStore } from '../../../src-renderer/stores/timeline.ts';
 import { useViewStore } from '../../../src-renderer/stores/view.ts';
 import { openWindow, RUN, summary } from './fake-lab.ts';
+import { formatCoverage } from '../../../src-main/trace/model/format-coverage.ts';
 
 beforeEach(async () => {
   openWindow().lab.setRuns(summary());
@@ -13,7 +14,12 @@ beforeEach(async () => {
 
 function beMadeOfLogs(): void {
   const run = useRunStore();
-  if (run.info !== null) run.info = { ...run.info, options: { imported: { format: 'server-logs' } } };
+  if (run.info !== null)
+    run.info = {
+      ...run.info,
+      options: { imported: { format: 'server-logs' } },
+      coverage: formatCoverage('server-logs', true),
+    };
 }
 
 it('shows the time of day, as other logs do, until somebody wants another', () => {

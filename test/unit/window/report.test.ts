@@ -7,8 +7,10 @@ import { escaped } from '../../../src-renderer/wording/escape-markup.ts';
 import { gatherReport, REPORT_SECTIONS } from '../../../src-renderer/features/report/report-data.ts';
 import type { AskRun, Checked, ReportSection } from '../../../src-renderer/features/report/report-data.ts';
 import { reportPage } from '../../../src-renderer/features/report/report-page.ts';
-import { staleRead, traceCheck } from './a-check.ts';
+import { rule, staleRead, traceCheck } from './a-check.ts';
 import { clusterState, node, RUN } from './fake-lab.ts';
+import { FULL_COVERAGE } from '../../../src-main/trace/model/coverage.ts';
+import { formatCoverage } from '../../../src-main/trace/model/format-coverage.ts';
 
 const HOSTILE = `</title><script>alert(1)</script><img src=x onerror="alert(2)">'"&\u202egnp`;
 const TOKENS: Tokens = {
@@ -61,6 +63,7 @@ function trace(changes: Partial<Record<QueryName, unknown>> = {}): AskRun {
       scenario: 'put lamp on',
       versions: { 'quorum-lab': '1.0.0' },
       machine: { os: 'linux', cpu: 'one', cores: 2 },
+      coverage: FULL_COVERAGE,
     },
     bookmarks: { bookmarks: [] },
     stateAt: clusterState(1e9, [node('n1', { role: 'leader', term: 3 }), node('n2', { status: 'killed' })]),
@@ -125,6 +128,41 @@ async function page(
 }
 
 describe('the page of a report', () => {
+  it('shows what server logs do not record as unknown or as a bound, and lists their crashes', async () => {
+    const info = { ...(await trace()('info', {})), coverage: formatCoverage('server-logs', true) };
+    const election = {
+      ...{
+        number: 1,
+        term: 5,
+        leader: 'n1',
+        previousLeader: 'n2',
+        event: 'n1/1/9',
+        candidates: ['n1'],
+        voters: ['n1'],
+      },
+      ...{ lostNs: 1e9, startedNs: 1e9, firstCandidacyNs: 1e9, electedNs: 1.9e9, firstCommitNs: null },
+      ...{ detectionMs: 0, campaignMs: 900, firstCommitMs: null, downtimeMs: null, splitVotes: 0 },
+    };
+    const crash = { id: 'lab/1/2', text: 'n2 has crashed', event: { atNs: 1e9 } };
+    const markup = await page({
+      info,
+      elections: { elections: [election] },
+      faults: { faults: [] },
+      events: { events: [crash] },
+      operationBuckets: { buckets: [] },
+    });
+    const text = markup.replaceAll(/<[^>]*>/g, ' ').replaceAll(/\s+/g, ' ');
+    expect(text).toContain('1.9000 s unknown 900 ms unknown at least 900 ms unknown unknown at least n1');
+    expect(text).toContain('Unknown: the trace does not record client operations.');
+    expect(text).toContain('n2 has crashed');
+    expect(text).not.toMatch(/never ended|0\.00 ms|\d B\b|Nothing was injected|No client operation/);
+  });
+
+  it('shows a rule that compared nothing as not exercised', async () => {
+    const check = traceCheck(null, [rule('configuration', { checked: 0 })]);
+    expect(await page({}, {}, { check })).toMatch(/Configuration<\/th>\s*<td class="muted">not exercised/);
+  });
+
   it('never takes a title, a note, a reason or a finding for markup', async () => {
     const info = (await trace()('info', {})) as object;
     const text = await page({

@@ -2,7 +2,7 @@ import type { NodeId, Term } from '../../../consensus/replica.ts';
 import type { EventHead } from '../../../trace/model/events.ts';
 import type { EventRef } from '../finding.ts';
 import { refOf } from '../finding.ts';
-import type { Handlers, Rule, Watch } from '../rule.ts';
+import type { Handlers, PayloadOf, Rule, Watch } from '../rule.ts';
 
 interface Leadership {
   readonly leader: NodeId;
@@ -17,6 +17,8 @@ export class ElectionSafety implements Rule {
   checked = 0;
   readonly #watch: Watch;
   readonly #terms = new Map<Term, Leadership>();
+  /** The first leader seen in each term, including leaders whose term is only assumed. */
+  readonly #presumed = new Map<Term, NodeId>();
 
   constructor(watch: Watch) {
     this.#watch = watch;
@@ -24,13 +26,29 @@ export class ElectionSafety implements Rule {
 
   readonly on: Handlers = {
     role: (event, at) => {
-      if (event.to === 'leader') this.#leads(at.source, event.term, at, 'became leader');
+      if (event.to === 'leader' && this.#isEvidence(at.source, event))
+        this.#leads(at.source, event.term, at, 'became leader');
     },
-    leader: ({ leader, term }, at) => {
-      if (leader !== null && leader !== at.source)
+    leader: (event, at) => {
+      const { leader, term } = event;
+      if (leader !== null && leader !== at.source && this.#isEvidence(leader, event))
         this.#leads(leader, term, at, `is taken by ${at.source} for the leader`);
     },
   };
+
+  /** An assumed term proves nothing. If it gives a term two leaders, the verdict is unknown. */
+  #isEvidence(leader: NodeId, { term, termAssumed }: PayloadOf<'role' | 'leader'>): boolean {
+    if (this.#watch.coverage.terms === 'full') return true;
+    const first = this.#presumed.get(term) ?? leader;
+    this.#presumed.set(term, first);
+    // Nobody leads term 0: in an imported trace it stands for a term that was never logged.
+    if (term === 0 || first !== leader)
+      this.#watch.unsure(
+        this.id,
+        `the trace does not record in which term ${first === leader ? leader : `${first} or ${leader}`} led`,
+      );
+    return termAssumed !== true && term !== 0;
+  }
 
   #leads(leader: NodeId, term: Term, at: EventHead, how: string): void {
     this.checked++;

@@ -22,14 +22,19 @@ interface Reached {
 export class Monotonic implements Rule {
   readonly id = 'monotonic';
   checked = 0;
+  readonly on: Handlers;
   readonly #watch: Watch;
   readonly #nodes = new Map<NodeId, Reached>();
 
   constructor(watch: Watch) {
     this.#watch = watch;
+    this.on =
+      watch.coverage.syncs === 'none'
+        ? { ...this.#always, send: (event, at) => this.#sent(event, at) }
+        : this.#always;
   }
 
-  readonly on: Handlers = {
+  readonly #always: Handlers = {
     'node-started': (event, at) => this.#start(event, at),
     'persist-completed': (event, at) => this.#persisted(at, this.#node(at), event.term),
     commit: (event, at) => {
@@ -61,7 +66,15 @@ export class Monotonic implements Rule {
     }
     node.applied = applied;
     this.#nodes.set(source, node);
-    this.#persisted(at, node, term);
+    // If the contents of the disk were not logged, the term of the start is a guess.
+    if (event.untold?.includes('disk') !== true) this.#persisted(at, node, term);
+  }
+
+  /** A node persists its vote before it grants it (Raft Figure 2), so the reply is evidence of a sync that the trace does not record. */
+  #sent({ type, term, body }: PayloadOf<'send'>, at: EventHead): void {
+    if (type !== 'RequestVoteReply' || (body as { readonly granted?: unknown }).granted !== true) return;
+    const node = this.#node(at);
+    if (term > node.term) this.#persisted(at, node, term);
   }
 
   #persisted(at: EventHead, node: Reached, term: Term): void {

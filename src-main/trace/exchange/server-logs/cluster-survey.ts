@@ -3,12 +3,13 @@ import type { NodeId } from '../../../consensus/replica.ts';
 import { byNumber } from '../../model/reducer.ts';
 import { ExchangeRefused } from '../output-file.ts';
 import { causesOf, countedAnswers, ordersOf, type Cause, type Placed } from './causes.ts';
-import { alignClocks, commonUs, type ServerClock } from './clocks.ts';
+import { alignClocks, clockTime, commonUs, type ServerClock } from './clocks.ts';
 import { holesOf, type Hole } from './holes.ts';
 import { leadershipsOf, type Leadership, type Teller } from './leaderships.ts';
 import type { FilesProgress, LogFile } from './log-files.ts';
 import { NotOneServer, surveyLog, type SurveyedLog } from './log-survey.ts';
 import { Members } from './members.ts';
+import { resolvePreVotes } from './pre-votes.ts';
 import { serversOf, sharedIn, type LoggingServer } from './servers.ts';
 
 export interface SurveyedCluster {
@@ -32,9 +33,10 @@ export interface SurveyedCluster {
 /** @throws ExchangeRefused that names the file and the remedy */
 export function surveyCluster(files: readonly LogFile[], progress: FilesProgress): SurveyedCluster {
   const members = new Members();
-  const logs = files.map((file) => survey(file, members, progress));
+  const logs = resolvePreVotes(files.map((file) => survey(file, members, progress)));
   const servers = serversOf(logs, members);
   const tellers = servers.map((server): Teller => ({ node: server.node, told: sharedIn(server) }));
+  refuseRecreated(tellers);
   const nodes = nodesOf(logs, servers, members);
   const causes = causesOf(tellers, members);
   const orders = ordersOf(tellers, causes, members, nodes.length === servers.length);
@@ -69,10 +71,40 @@ function survey(log: LogFile, members: Members, progress: FilesProgress): Survey
       { cause: error },
     );
   }
+  if (surveyed?.isReversed === true)
+    throw new ExchangeRefused(
+      `${log.file} lists its newest line first. Export the log with the oldest line first, or reverse it with "tac".`,
+    );
   if (surveyed !== undefined) return surveyed;
   throw new ExchangeRefused(
     `${log.file} carries no times, so nobody can tell when anything happened. Take the log with its times, as from "journalctl -o short-iso-precise".`,
   );
+}
+
+/** A cluster that is created again under the same ids repeats its terms. As one run, its logs would show two leaders of one term. */
+function refuseRecreated(tellers: readonly Teller[]): void {
+  const restarts = tellers.map(emptyRestartOf);
+  const [first] = restarts;
+  if (first === undefined || restarts.includes(undefined)) return;
+  if (!restarts.some((restart) => restart?.isTermRepeated === true)) return;
+  throw new ExchangeRefused(
+    `The logs cover two clusters: at ${clockTime(first.atUs)} every server starts again in term 0 with an empty log. Import the lines before and after that time separately.`,
+  );
+}
+
+/** The first start in term 0 after the server was in a later term, and whether it then sees a leader in a term that it had reached before. */
+function emptyRestartOf({ told }: Teller): { atUs: number; isTermRepeated: boolean } | undefined {
+  let reached = 0;
+  for (const [at, { fact, atUs }] of told.entries()) {
+    if (fact.kind === 'start' && fact.term === 0 && reached > 0) {
+      const isTermRepeated = told
+        .slice(at)
+        .some(({ fact: later }) => later.kind === 'leader' && (later.term ?? Infinity) <= reached);
+      return { atUs, isTermRepeated };
+    }
+    if ('term' in fact) reached = Math.max(reached, fact.term ?? 0);
+  }
+  return undefined;
 }
 
 /** Who gave a log, and who takes part without one. */

@@ -20,12 +20,15 @@ export interface Leadership {
   readonly toUs?: number;
   /** Its own log tells of it. */
   readonly isTold: boolean;
+  /** No line gives its term, which is guessed from the next candidacy of a follower. */
+  readonly isTermAssumed: boolean;
 }
 
 /** Somebody followed a leader. */
 interface Following {
   readonly leader: NodeId;
   readonly term: Term | undefined;
+  readonly isTermAssumed: boolean;
   /** It may have been so since. */
   readonly sinceUs: number;
   readonly untilUs: number | undefined;
@@ -36,14 +39,15 @@ export function leadershipsOf(tellers: readonly Teller[], members: Members): Lea
   const told = tellers.flatMap(ownLeaderships);
   const terms = new Map(told.map((leadership) => [leadership.term, leadership]));
   const followings = tellers.flatMap((teller) => followingsOf(teller, members));
-  for (const { leader, term, sinceUs, untilUs } of followings) {
+  for (const { leader, term, isTermAssumed, sinceUs, untilUs } of followings) {
     if (term === undefined) continue;
     const known = terms.get(term);
     if (known === undefined)
-      terms.set(term, { leader, term, fromUs: sinceUs, ...until(untilUs), isTold: false });
+      terms.set(term, { leader, term, fromUs: sinceUs, ...until(untilUs), isTold: false, isTermAssumed });
     else if (!known.isTold && known.leader === leader)
       terms.set(term, {
         ...known,
+        isTermAssumed: known.isTermAssumed && isTermAssumed,
         fromUs: Math.min(known.fromUs, sinceUs),
         // It led as long as anybody followed it.
         ...until(later(known.toUs, untilUs)),
@@ -67,7 +71,7 @@ function ownLeaderships({ node, told }: Teller): Leadership[] {
     if (fact.to === 'candidate') stoodFor = fact.term;
     const term = fact.term ?? stoodFor;
     if (fact.to === 'leader' && term !== undefined)
-      leads = { leader: node, term, fromUs: atUs, isTold: true };
+      leads = { leader: node, term, fromUs: atUs, isTold: true, isTermAssumed: false };
   }
   return leads === undefined ? found : [...found, leads];
 }
@@ -84,7 +88,7 @@ function followingsOf({ node, told }: Teller, members: Members): Following[] {
     // A line without a term stands where the leader was lost, or was known for long.
     const term = fact.term ?? termBefore(told, at);
     const sinceUs = fact.term === undefined ? (quietSinceUs ?? atUs) : atUs;
-    found.push({ leader, term, sinceUs, untilUs: lost?.atUs });
+    found.push({ leader, term, isTermAssumed: fact.term === undefined, sinceUs, untilUs: lost?.atUs });
   }
   return found;
 }

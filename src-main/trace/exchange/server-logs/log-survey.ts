@@ -64,6 +64,10 @@ export interface SurveyedLog {
   /** When it led and found that it had no quorum. */
   readonly aloneUs: ReadonlySet<number>;
   readonly hasPreVotes: boolean;
+  /** The times of candidacies that became leaderships with no pre-vote in between, as after a leadership transfer. */
+  readonly wonDirectlyUs: ReadonlySet<number>;
+  /** Whether the timestamps mostly decrease from line to line. */
+  readonly isReversed: boolean;
   /**
    * Configurations, by their number in the log, that the next one replaced at once: a server that starts goes through all those that it ever had.
    */
@@ -117,6 +121,12 @@ class Survey {
   #lastUs = 0;
   #isZoned = true;
   #hasPreVotes = false;
+  readonly #wonDirectlyUs = new Set<number>();
+  /** The time of the last role line, if that line may have been a pre-vote. */
+  #mayBePreUs: number | undefined;
+  #previousUs: number | undefined;
+  /** The number of lines that are later than the line before, minus the number that are earlier. */
+  #trend = 0;
   /** The process has just begun. */
   #knowsNobody = false;
   readonly #passingMembers = new Set<number>();
@@ -133,6 +143,7 @@ class Survey {
     if (atUs !== undefined) this.#hear(atUs, isZoned);
     for (const fact of facts) {
       this.#learn(fact);
+      if (fact.kind === 'role') this.#noteRole(fact, atUs ?? this.#lastUs);
       if (this.#shared.length < KEPT_MAX && isShared(fact))
         this.#shared.push({ fact, atUs: atUs ?? this.#lastUs, withinUs });
     }
@@ -153,10 +164,12 @@ class Survey {
       self: this.#self,
       others: this.#others,
       met: this.#met,
-      shared: this.#hasPreVotes ? this.#shared.map(asPreCandidate) : this.#shared,
+      shared: this.#shared,
       silences: this.#silences,
       aloneUs: this.#aloneUs,
       hasPreVotes: this.#hasPreVotes,
+      wonDirectlyUs: this.#wonDirectlyUs,
+      isReversed: this.#trend < -1,
       passingMembers: this.#passingMembers,
       version: this.#version,
     };
@@ -164,9 +177,16 @@ class Survey {
 
   #hear(atUs: number, isZoned: boolean): void {
     this.#isZoned &&= isZoned;
+    this.#trend += Math.sign(atUs - (this.#previousUs ?? atUs));
+    this.#previousUs = atUs;
     if (this.#firstUs === undefined) this.#firstUs = atUs;
     else this.#noteSilence({ fromUs: this.#lastUs, toUs: atUs });
     this.#lastUs = Math.max(this.#lastUs, atUs);
+  }
+
+  #noteRole({ to, mayBePre }: Extract<Fact, { kind: 'role' }>, atUs: number): void {
+    if (to === 'leader' && this.#mayBePreUs !== undefined) this.#wonDirectlyUs.add(this.#mayBePreUs);
+    this.#mayBePreUs = mayBePre === true ? atUs : undefined;
   }
 
   /** A server may come back under another id, and never under one that it had before. */
@@ -256,17 +276,6 @@ class Survey {
 
 export function lengthOf({ fromUs, toUs }: Silence): number {
   return toUs - fromUs;
-}
-
-/** Where a server asks first whether it could win, its candidate state begins with that. */
-function asPreCandidate(told: Told<SharedFact>): Told<SharedFact> {
-  const { fact } = told;
-  return fact.kind === 'role' && fact.mayBePre === true ? { ...told, fact: preCandidacy(fact) } : told;
-}
-
-/** The term is the one that it would enter. */
-export function preCandidacy(fact: Extract<Fact, { kind: 'role' }>): Extract<Fact, { kind: 'role' }> {
-  return { kind: 'role', to: 'pre-candidate', term: fact.term === undefined ? undefined : fact.term - 1 };
 }
 
 function isShared(fact: Fact): fact is SharedFact {

@@ -8,9 +8,10 @@ import { effectIn, causeIn, type Cause, type Placed } from './causes.ts';
 import { commonUs, type ServerClock } from './clocks.ts';
 import type { Fact } from './facts.ts';
 import { LogLines } from './log-line.ts';
-import { LINE_BYTES_MAX, preCandidacy, yearOf } from './log-survey.ts';
+import { LINE_BYTES_MAX, yearOf } from './log-survey.ts';
 import { factsOf } from './log-system.ts';
 import type { Members } from './members.ts';
+import { resolveCandidacy } from './pre-votes.ts';
 import { knownUntilUs, type LoggingServer } from './servers.ts';
 
 const SECOND_US = 1_000_000;
@@ -129,7 +130,7 @@ function* heardFrom(
   let quiet = { fromUs: -Infinity, toUs: -Infinity };
   const at = (us: number): number => (clock === undefined ? us : commonUs(clock, us));
   for (const log of logs) {
-    const { file, system, hasPreVotes, passingMembers } = log;
+    const { file, system, passingMembers } = log;
     let members = 0;
     const reading = new LogLines(yearOf(file));
     const knownUs = knownUntilUs(log, lastUs);
@@ -156,12 +157,13 @@ function* heardFrom(
       isUp = true;
       if (ownUs - lastUs > QUIET_US) quiet = { fromUs: lastUs, toUs: ownUs };
       lastUs = ownUs;
-      if (facts.length > 0) yield { node, atUs: at(ownUs), facts: hasPreVotes ? facts.map(asAsked) : facts };
+      if (facts.length > 0)
+        yield {
+          node,
+          atUs: at(ownUs),
+          facts: facts.map((fact) => resolveCandidacy(fact, line.atUs ?? ownUs, log)),
+        };
     }
   }
   if (isUp) yield { node, atUs: at(lastUs), facts: [{ kind: 'ended', isLast: true }] };
-}
-
-function asAsked(fact: Fact): Fact {
-  return fact.kind === 'role' && fact.mayBePre === true ? preCandidacy(fact) : fact;
 }

@@ -48,6 +48,7 @@ export function importServerLogs(job: ImportJob): ImportedRun {
       nodes: [...cluster.nodes],
       startedAt: clock.startedAt,
       lines: cluster.lines,
+      hasTimestamps: true,
       notes: {
         files: files.map(({ name }) => name),
         written: cluster.versions,

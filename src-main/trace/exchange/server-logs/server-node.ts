@@ -1,12 +1,12 @@
 /** One member of a cluster as its log, or those of the others, tell of it: turns what was told into the events that it stands for. Pure. */
 import type { Configuration, LogIndex, NodeId, Role, Term } from '../../../consensus/replica.ts';
-import type { EventPayload, Via } from '../../model/events.ts';
+import type { EventPayload, Provenance, Via } from '../../model/events.ts';
 import type { LogRun } from '../../model/state.ts';
 import { UNKNOWN_TERM } from '../etcd-log.ts';
 import type { LogEnd } from './facts.ts';
 
 /** An event of a node, and how it is known. */
-export type Known = EventPayload & { readonly via: Via };
+export type Known = EventPayload & Provenance & { readonly via: Via };
 
 /** What a member comes up with, as far as it says so. */
 interface Found {
@@ -14,6 +14,8 @@ interface Found {
   readonly applied?: LogIndex | undefined;
   readonly last?: LogEnd | undefined;
 }
+
+const ASSUMED: Provenance = { termAssumed: true };
 
 export class ServerNode {
   readonly id: NodeId;
@@ -26,6 +28,8 @@ export class ServerNode {
   last: LogEnd = { index: 0, term: 0 };
   readonly #granted = new Set<NodeId>();
   #votedFor: NodeId | null = null;
+  /** The term of its current candidacy or leadership, if a log line gives that term. */
+  #loggedTerm: Term | undefined;
   /** Why its next change of role comes. */
   #reason: string | undefined;
   #configuration: Configuration | undefined;
@@ -43,6 +47,7 @@ export class ServerNode {
     this.leader = null;
     this.#votedFor = null;
     this.#reason = undefined;
+    this.#loggedTerm = undefined;
     this.#links.clear();
     this.last = last ?? this.last;
     return {
@@ -71,25 +76,39 @@ export class ServerNode {
     return [{ kind: 'term', from, to: term, reason, via }];
   }
 
-  become(to: Role, term: Term | undefined, via: Via): Known[] {
+  /** @param isAssumed `term` is a guess */
+  become(to: Role, term: Term | undefined, via: Via, isAssumed = false): Known[] {
     const reason = this.#reason ?? this.#ownReason(to);
     const events = this.enterTerm(term, via, reason);
     // A candidate that stands again says so, though its role is the same.
     const isAgain = to === 'candidate' || to === 'pre-candidate';
     if (to === this.role && !isAgain) return events;
-    events.push({ kind: 'role', from: this.role, to, term: this.term, reason, via });
+    // A leader leads the term in which it was a candidate.
+    const logged = isAssumed ? undefined : (term ?? (to === 'leader' ? this.#loggedTerm : undefined));
+    this.#loggedTerm = to === 'candidate' || to === 'leader' ? logged : undefined;
+    const assumed = to === 'leader' && this.isTermAssumed ? ASSUMED : {};
+    events.push({ kind: 'role', from: this.role, to, term: this.term, reason, via, ...assumed });
     this.role = to;
     this.#reason = undefined;
     if (to !== 'leader') this.#granted.clear();
     if (to === 'candidate') events.push(...this.vote(this.id, this.term, reason, via));
-    return to === 'leader' ? [...events, ...this.follow(this.id, this.term, via)] : events;
+    return to === 'leader'
+      ? [...events, ...this.follow(this.id, this.term, via, this.isTermAssumed)]
+      : events;
   }
 
-  follow(leader: NodeId | null, term: Term | undefined, via: Via): Known[] {
+  /** Whether no log line gives the term of its current candidacy or leadership. */
+  get isTermAssumed(): boolean {
+    return this.#loggedTerm !== this.term;
+  }
+
+  /** @param isAssumed `term` is a guess */
+  follow(leader: NodeId | null, term: Term | undefined, via: Via, isAssumed = false): Known[] {
     const events = this.enterTerm(term, via, leader === null ? undefined : `${leader} leads it`);
     if (leader === this.leader) return events;
     this.leader = leader;
-    return [...events, { kind: 'leader', term: this.term, leader, via }];
+    const assumed = leader !== null && (isAssumed || term !== this.term) ? ASSUMED : {};
+    return [...events, { kind: 'leader', term: this.term, leader, via, ...assumed }];
   }
 
   vote(candidate: NodeId, term: Term, reason: string, via: Via): Known[] {

@@ -74,12 +74,12 @@ export class ServerRun {
   }
 
   /** What its own log does not tell: a leadership begins or ends. */
-  lead({ leader, term }: Leadership, atUs: number, begins: boolean): void {
+  lead({ leader, term, isTermAssumed }: Leadership, atUs: number, begins: boolean): void {
     this.#to.moment(atUs);
     const node = this.#running(leader, term);
     if (begins) {
       node.because('others followed it');
-      this.#recordAll(node, node.become('leader', term, 'derived'));
+      this.#recordAll(node, node.become('leader', term, 'derived', isTermAssumed));
     } else this.#depose(node, term, 'nobody followed it any more');
   }
 
@@ -229,14 +229,14 @@ export class ServerRun {
     const known =
       term ?? this.#facts.leaderships.findLast((one) => one.leader === id && one.fromUs <= atUs)?.term;
     if (isHearsay && (known === undefined || known < node.term)) return;
-    this.#recordAll(node, node.follow(id, known, 'log'));
+    this.#recordAll(node, node.follow(id, known, 'log', term === undefined));
   }
 
   /** A leader says so; the other may not have written a line about it. */
   #isFollowed(leader: ServerNode, id: NodeId): void {
     const follower = this.#running(id, leader.term);
     if (leader.role !== 'leader' || follower.term > leader.term) return;
-    this.#recordAll(follower, follower.follow(leader.id, leader.term, 'derived'));
+    this.#recordAll(follower, follower.follow(leader.id, leader.term, 'derived', leader.isTermAssumed));
     if (follower.role !== 'follower' && follower.role !== 'learner')
       this.#recordAll(follower, follower.become('follower', undefined, 'derived'));
   }

@@ -1,10 +1,10 @@
 /** The cost of agreement in a run: the figures that experiments measure, computed so that traces of any length can be asked. */
+import { certaintyOf, COST_MEASURES } from '../../model/certainty.ts';
 import type { Nanoseconds } from '../../model/events.ts';
 import type { SlotSpan } from '../../model/ballot-answers.ts';
 import type { RunCosts } from '../../model/figures.ts';
 import { nobodyLeads } from '../../model/protocols.ts';
 import type { ElectionRow } from '../../model/rows.ts';
-import { isFromLogs } from '../../run-row.ts';
 import { MESSAGE_SPANS_NS } from '../../schema.ts';
 import { RANK_ELECTION, RANK_ENTRIES } from '../../recorder/message-facts.ts';
 import type { TraceConnection } from '../connection.ts';
@@ -18,7 +18,15 @@ import { takenUp } from './taken-up.ts';
 const ELECTIONS_MAX = 100_000;
 const SPANS = [...MESSAGE_SPANS_NS, Infinity].map((_, span) => span).join(', ');
 
+/** A cost is null if the trace does not observe what it needs. */
 export function costs(trace: TraceConnection): RunCosts {
+  const found = recordedCosts(trace);
+  for (const [cost, measure] of Object.entries(COST_MEASURES))
+    if (certaintyOf(measure, trace.coverage) !== 'exact') found[cost as keyof RunCosts] = null;
+  return found;
+}
+
+function recordedCosts(trace: TraceConnection): RunCosts {
   const endNs = trace
     .statement(
       `SELECT coalesce(min(at_ns), (SELECT duration_ns FROM run)) FROM event INDEXED BY event_by_kind
@@ -55,12 +63,8 @@ const UNKNOWN: Omit<RunCosts, 'downtimeMs'> = {
   noOps: null,
 };
 
-/**
- * Where only windows of a run were kept, or all that is known of it stood in logs, most of its events and messages are not there; its elections
- * are.
- */
+/** If only windows of a run were kept, most of its events and messages are gone. Its elections remain. */
 function isWhole(trace: TraceConnection): boolean {
-  if (isFromLogs(trace.database)) return false;
   return trace.statement("SELECT 1 FROM event WHERE kind = 'forgotten' LIMIT 1").get() === undefined;
 }
 

@@ -64,6 +64,7 @@ export function info(trace: TraceConnection): TraceInfo {
     scenario: row.scenario,
     versions: JSON.parse(row.versions) as Record<string, string>,
     machine: JSON.parse(row.machine) as TraceInfo['machine'],
+    coverage: trace.coverage,
     forgotten: forgotten(trace),
     forkedFrom: forkedFrom(trace),
     ...simulated(trace),

@@ -2,7 +2,6 @@
 import type { EventId, EventKind, Nanoseconds } from '../../model/events.ts';
 import { nobodyLeads } from '../../model/protocols.ts';
 import type { EventFilter, MetStep, QueryAnswer, QueryParams } from '../../model/queries.ts';
-import { isFromLogs } from '../../run-row.ts';
 import type { TraceConnection } from '../connection.ts';
 import { EVENT_COLUMNS, IN_ORDER, IN_REVERSE, eventOf } from '../rows.ts';
 import type { EventRow, Position } from '../rows.ts';
@@ -49,14 +48,15 @@ function stepEvents(
   return nearest === undefined ? null : metStep(trace, nearest);
 }
 
-/** Servers whose logs were imported had no faults of the lab: what befell them are ends and new starts of their processes. */
+/** In a trace that records no faults, exits and restarts of processes take their place. */
 const FATES: readonly Selection[] = [
   { index: 'event_by_kind', where: " AND kind = 'process-exited'", values: [] },
   { index: 'event_by_kind', where: " AND kind = 'node-started' AND incarnation > 1", values: [] },
 ];
 
 function stepFaults(trace: TraceConnection, params: QueryParams<'step'>): QueryAnswer<'step'> {
-  if (!isFromLogs(trace.database)) return stepEvents(trace, { ...params, filter: {} }, ['fault-started']);
+  if (trace.coverage.faults !== 'none')
+    return stepEvents(trace, { ...params, filter: {} }, ['fault-started']);
   const found = FATES.map((selection) => neighbourOf(trace, params, selection));
   const nearest = nearestOf(found, params.direction === 'next');
   return nearest === undefined ? null : metStep(trace, nearest);

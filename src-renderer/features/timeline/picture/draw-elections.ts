@@ -62,7 +62,7 @@ export function drawInterruptions(
     if (bar === undefined) continue;
     drawn += 2;
     const limit = bars.limit(Math.min(nextElection(fromNs), nextInterruption(fromNs)));
-    const sum = interruptionSum(stretch, palette.words);
+    const sum = interruptionSum(stretch, palette.words, palette.coverage);
     const texts = [`${interruptionTitle(stretch, palette.words)}  ${sum}`, sum];
     // Beside the bar, which is short as a rule.
     const start = Math.max(bar.right, bar.left + 2, 0) + INSET_PX;
@@ -129,7 +129,10 @@ function writeElection(
   const { left, right, y, limit } = place;
   const start = Math.max(left, 0) + INSET_PX;
   const shownRight = Math.min(Math.max(right, left + 2), plotPx);
-  const [title, sum] = [electionTitle(election, palette.words), electionSum(election, palette.words)];
+  const [title, sum] = [
+    electionTitle(election, palette.words),
+    electionSum(election, palette.words, palette.coverage),
+  ];
   const [sans, mono] = [palette.sans(12), palette.mono(12)];
   const titleEnd = writeSpan(context, title, start, y, shownRight, palette.t1, sans);
   const inside = Number(titleEnd > 0);

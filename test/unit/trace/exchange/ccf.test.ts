@@ -180,7 +180,7 @@ describe('a trace of CCF’s consensus', () => {
     expect(rules.filter(({ checked, verdict }) => checked === 0 && verdict !== 'unknown')).toEqual([]);
     expect(linearizability).toMatchObject({
       verdict: 'unknown',
-      reason: 'the trace of CCF does not tell of any client',
+      reason: 'the trace does not record client operations',
     });
   });
 

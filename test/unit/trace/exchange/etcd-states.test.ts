@@ -57,7 +57,9 @@ describe('a follower of an etcd trace', () => {
   it('has the entries of the new leader where they replaced its own, and its log is as long as before', async () => {
     const file = await imported(REPLACED);
     expect(nodeAtEnd(file, 'n1')?.log).toEqual([{ first: 1, last: 2, term: 3 }]);
-    expect(new Set(Object.values(await verdicts(file)))).toEqual(new Set(['holds']));
+    const found = await verdicts(file);
+    expect(found).toMatchObject({ 'log-matching': 'holds', 'state-machine-safety': 'holds' });
+    expect(Object.values(found)).not.toContain('violated');
   });
 
   it('keeps its entries when it refuses those that were offered', async () => {
@@ -154,7 +156,8 @@ describe('a candidate of an etcd trace', () => {
   ];
 
   it('has lost entries before it stood, and not as the leader that it became', async () => {
-    expect(await verdicts(await imported(story(3)))).toMatchObject({ 'leader-append-only': 'holds' });
+    const { rules } = await checkTrace(await imported(story(3)));
+    expect(rules.find(({ id }) => id === 'leader-append-only')).toMatchObject({ checked: 0, violations: 0 });
   });
 
   it('breaks vote durability when it votes for another after it fell back in its term', async () => {

@@ -237,7 +237,7 @@ describe('CSV', () => {
 
   it('says which tables there are when asked for another', () => {
     expect(() => folder.exported(sample, 'csv', { table: 'run; DROP TABLE run' })).toThrow(
-      /no table.*it has run, event/,
+      /no table.*it has run, coverage, event/,
     );
   });
 });

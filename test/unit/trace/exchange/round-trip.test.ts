@@ -97,7 +97,18 @@ describe.each(Object.entries(COURSES))('the trace of %s', (_what, course) => {
     expect(faultsOf(out)).toEqual(faultsOf(original));
   });
 
-  it('comes back from etcd-ndjson with every verdict', async () => {
-    expect(await verdictsOf(await back('etcd-ndjson'))).toEqual(verdicts);
+  it('comes back from etcd-ndjson with every verdict that needs no clients', async () => {
+    const out = await back('etcd-ndjson');
+    const found = await verdictsOf(out);
+    // The format has no client operations, and too little of the logs to show that a rule was not exercised.
+    const idle = (await checkTrace(out)).rules.filter(({ checked }) => checked === 0);
+    const unknown = [...idle.map(({ id }) => id), 'linearizability'];
+    expect(found).toEqual({ ...verdicts, ...Object.fromEntries(unknown.map((id) => [id, 'unknown'])) });
+    expect(found).toMatchObject({
+      'election-safety': 'holds',
+      'log-matching': 'holds',
+      'committed-is-durable': 'holds',
+      'exactly-once': 'unknown',
+    });
   });
 });

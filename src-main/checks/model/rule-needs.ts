@@ -1,0 +1,48 @@
+/** The evidence that each rule needs from a trace. Without it, the verdict of the rule is unknown. */
+import { aspectList, type Aspect, type Coverage } from '../../trace/model/coverage.ts';
+import type { LINEARIZABILITY, RuleId } from './rule-book.ts';
+
+type CheckId = RuleId | typeof LINEARIZABILITY;
+
+export const RULE_NEEDS: Readonly<Record<CheckId, readonly Aspect[]>> = {
+  'election-safety': ['roles', 'terms'],
+  'leader-append-only': ['roles', 'logs'],
+  'log-matching': ['logs'],
+  'leader-completeness': ['roles', 'logs', 'commits'],
+  'one-value-a-ballot': ['logs'],
+  'promises-kept': ['messages', 'logs', 'syncs'],
+  'safe-value': ['messages', 'logs', 'syncs'],
+  'chosen-once': ['logs', 'syncs'],
+  'learned-was-chosen': ['logs', 'commits', 'syncs'],
+  'state-machine-safety': ['logs', 'commits'],
+  monotonic: ['terms'],
+  'vote-durability': ['terms', 'votes'],
+  'committed-is-durable': ['logs', 'commits', 'syncs'],
+  configuration: ['roles', 'logs', 'commits'],
+  'exactly-once': ['logs', 'commits', 'clients'],
+  'acknowledged-never-lost': ['logs', 'commits', 'clients'],
+  'lease-and-read-index': ['logs', 'commits', 'clients'],
+  'stale-reads': ['logs', 'commits', 'clients'],
+  liveness: ['roles', 'commits'],
+  linearizability: ['clients'],
+};
+
+/** Returns why the rule cannot be checked on a trace with this coverage, or undefined if it can. */
+export function missingEvidence(rule: CheckId, coverage: Coverage): string | undefined {
+  const missing = RULE_NEEDS[rule].filter((aspect) => coverage[aspect] === 'none');
+  return missing.length === 0 ? undefined : `the trace does not record ${aspectList(missing, 'or')}`;
+}
+
+/**
+ * Returns why the coverage makes the verdict of an unbroken rule unknown, or undefined if it does not. A rule that found nothing to compare
+ * in partial evidence is unknown, because the missing part may have exercised it.
+ *
+ * @param checked how many comparisons the rule made
+ */
+export function coverageDoubt(rule: CheckId, coverage: Coverage, checked: number): string | undefined {
+  const missing = missingEvidence(rule, coverage);
+  if (missing !== undefined || checked > 0) return missing;
+  const partial = RULE_NEEDS[rule].filter((aspect) => coverage[aspect] === 'partial');
+  if (partial.length === 0) return undefined;
+  return `the trace records ${aspectList(partial, 'and')} only in part, and that part has nothing to compare`;
+}

@@ -1,0 +1,59 @@
+/** What each measure needs from the trace of a trial. Without it, the measure has no reading. */
+import { certaintyFor, MEASURE_NEEDS, type MeasureNeeds } from '../../trace/model/certainty.ts';
+import type { Coverage } from '../../trace/model/coverage.ts';
+import type { Reading } from './gauge.ts';
+import type { MeasureId } from './meanings.ts';
+
+const { leaderless, detection, campaign, firstCommit, downtime, splitVotes, latency } = MEASURE_NEEDS;
+const { messageCost, byteCost, syncCost, roundTrips, recoveredEntries } = MEASURE_NEEDS;
+
+const EVIDENCE: Readonly<Record<MeasureId, MeasureNeeds>> = {
+  leaderless,
+  election: detection,
+  detection,
+  campaign,
+  firstCommit,
+  downtime,
+  outage: { all: ['clients', 'faults'], timed: true },
+  splitVotes,
+  termsWithoutLeader: { all: ['roles', 'terms'] },
+  commitLatency: latency,
+  commitLatencyP99: latency,
+  throughput: { ...latency, exact: ['clients'] },
+  lostWrites: { all: ['clients', 'logs', 'commits'] },
+  messagesPerCommand: { all: ['messages', 'clients'] },
+  bytesPerCommand: { all: ['messages', 'messageSizes', 'clients'] },
+  syncsPerCommand: { all: ['syncs', 'clients'] },
+  ballotsPerDecision: { all: ['terms', 'commits'] },
+  proposers: { all: ['logs', 'commits'] },
+  electedBehind: { all: ['roles', 'logs', 'commits'] },
+  messagesPerHeartbeat: { all: ['messages', 'timers'] },
+  bytesPerHeartbeat: { all: ['messages', 'messageSizes', 'timers'] },
+  messagesPerDecision: messageCost,
+  bytesPerDecision: byteCost,
+  messagesPerElection: { all: ['roles', 'messages'] },
+  bytesPerElection: { all: ['roles', 'messages', 'messageSizes'] },
+  messagesPerLeaderChange: messageCost,
+  bytesPerLeaderChange: byteCost,
+  electionRoundTrips: { all: ['roles', 'messages'] },
+  recoveryRoundTrips: messageCost,
+  commitRoundTrips: roundTrips,
+  toleratedFailures: { all: ['clients', 'faults'] },
+  catchUp: { all: ['faults', 'logs', 'commits'], timed: true },
+  staleness: { all: ['clients', 'commits'], timed: true },
+  syncsPerDecision: syncCost,
+  logSyncsPerDecision: syncCost,
+  snapshots: { all: ['logs'] },
+  entriesPerSnapshot: { all: ['logs'] },
+  logGaps: { all: ['logs'] },
+  slotsRecovered: recoveredEntries,
+  noOps: recoveredEntries,
+  redirections: { all: ['clients', 'messages'] },
+};
+
+/** Returns the reading as far as the coverage supports it: unchanged, as a lower bound, or null. */
+export function supportedReading(id: MeasureId, reading: Reading, coverage: Coverage): Reading {
+  const certainty = certaintyFor(EVIDENCE[id], coverage);
+  if (certainty === 'unknown') return null;
+  return certainty === 'at-least' && typeof reading === 'number' ? { atLeast: reading } : reading;
+}

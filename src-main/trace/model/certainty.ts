@@ -1,0 +1,105 @@
+/** What each measure of a run needs from its trace, and whether its value is therefore exact, a lower bound or unknown. Pure. */
+import type { Aspect, Coverage } from './coverage.ts';
+import type { RunCosts } from './figures.ts';
+import type { ElectionRow } from './rows.ts';
+
+export type Certainty = 'exact' | 'at-least' | 'unknown';
+
+export interface MeasureNeeds {
+  /** The value is unknown if one of these is not recorded at all. */
+  readonly some?: readonly Aspect[];
+  /** The value is unknown unless all of these are fully recorded. */
+  readonly all?: readonly Aspect[];
+  /** The value is a lower bound unless all of these are fully recorded. */
+  readonly exact?: readonly Aspect[];
+  /** The value is a duration or a rate, so it is unknown without timestamps. */
+  readonly timed?: true;
+}
+
+function countOf(aspect: Aspect): MeasureNeeds {
+  return { some: [aspect], exact: [aspect] };
+}
+
+/** If a fault is not recorded, the loss of the leader shows only when another node reacts, which is later. */
+export const MEASURE_NEEDS = {
+  duration: { timed: true },
+  seed: { some: ['setup'] },
+  nodes: { some: ['roles'] },
+  highestTerm: countOf('terms'),
+  faults: countOf('faults'),
+  elections: countOf('roles'),
+  splitVotes: { some: ['roles', 'terms'], exact: ['roles', 'terms'] },
+  voters: countOf('votes'),
+  leaderless: { some: ['roles'], exact: ['faults', 'commits'], timed: true },
+  detection: { some: ['roles'], exact: ['faults'], timed: true },
+  campaign: { some: ['roles'], timed: true },
+  firstCommit: { some: ['roles'], all: ['commits'], timed: true },
+  downtime: { some: ['roles'], all: ['clients'], timed: true },
+  operations: countOf('clients'),
+  latency: { some: ['clients'], timed: true },
+  messages: countOf('messages'),
+  messageBytes: { all: ['messageSizes'], exact: ['messages'] },
+  undelivered: { all: ['messages'] },
+  messageCost: { all: ['messages', 'commits'] },
+  byteCost: { all: ['messages', 'messageSizes', 'commits'] },
+  syncCost: { all: ['syncs', 'commits'] },
+  roundTrips: { all: ['messages', 'clients'] },
+  recoveredEntries: { all: ['roles', 'logs'] },
+} as const satisfies Record<string, MeasureNeeds>;
+export type RunMeasure = keyof typeof MEASURE_NEEDS;
+
+/** The measure that each cost of a run is an instance of. */
+export const COST_MEASURES: Readonly<Record<keyof RunCosts, RunMeasure>> = {
+  messages: 'messageCost',
+  bytes: 'byteCost',
+  syncs: 'syncCost',
+  roundTrips: 'roundTrips',
+  downtimeMs: 'downtime',
+  changeMessages: 'messageCost',
+  changeBytes: 'byteCost',
+  slotsRecovered: 'recoveredEntries',
+  noOps: 'recoveredEntries',
+};
+
+export function certaintyFor(
+  { some = [], all = [], exact = [], timed }: MeasureNeeds,
+  coverage: Coverage,
+): Certainty {
+  const isFull = (aspect: Aspect): boolean => coverage[aspect] === 'full';
+  if (timed === true && coverage.times === 'none') return 'unknown';
+  if (some.some((aspect) => coverage[aspect] === 'none') || !all.every(isFull)) return 'unknown';
+  return exact.every(isFull) ? 'exact' : 'at-least';
+}
+
+/** A lower bound below this says nothing: it is a count of zero, or less than a millisecond. */
+const BOUND_MIN = 1;
+
+/** @param value the measured value, if there is one. A lower bound of zero is reported as unknown. */
+export function certaintyOf(measure: RunMeasure, coverage: Coverage, value: number | null = null): Certainty {
+  const certainty = certaintyFor(MEASURE_NEEDS[measure], coverage);
+  return certainty === 'at-least' && value !== null && value < BOUND_MIN ? 'unknown' : certainty;
+}
+
+/** Whether the trace shows for how long the previous leader was gone before this election began. */
+export function isDetectionKnown(
+  { detectionMs }: Pick<ElectionRow, 'detectionMs'>,
+  coverage: Coverage,
+): boolean {
+  return certaintyOf('detection', coverage, detectionMs) !== 'unknown';
+}
+
+/** Qualifies a formatted value: `12 ms`, `at least 12 ms` or `unknown`. */
+export function qualified(text: string, certainty: Certainty): string {
+  if (certainty === 'unknown') return 'unknown';
+  return certainty === 'at-least' ? `at least ${text}` : text;
+}
+
+/** Formats the value of a measure with `format` and qualifies it. */
+export function measureText(
+  measure: RunMeasure,
+  coverage: Coverage,
+  value: number,
+  format: (value: number) => string = String,
+): string {
+  return qualified(format(value), certaintyOf(measure, coverage, value));
+}

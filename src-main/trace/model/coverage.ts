@@ -1,0 +1,87 @@
+/** What a trace observed of its run. The producer of a trace sets it in the run header; checks, measures and views read it. Pure. */
+
+/** The aspects of a run that a trace can observe, each with the noun phrase that messages use for it. */
+export const ASPECT_NAMES = {
+  roles: 'roles',
+  terms: 'terms',
+  votes: 'votes',
+  messages: 'messages',
+  messageSizes: 'message sizes',
+  logs: 'log contents',
+  commits: 'commits',
+  syncs: 'disk syncs',
+  timers: 'timers',
+  clients: 'client operations',
+  faults: 'faults',
+  setup: 'the machine and the seed',
+} as const;
+export type Aspect = keyof typeof ASPECT_NAMES;
+export const ASPECTS = Object.keys(ASPECT_NAMES) as readonly Aspect[];
+
+/**
+ * - `full`: every occurrence is recorded, so the absence of an event means that it did not happen.
+ * - `partial`: some occurrences or details are missing, so a count is a lower bound.
+ * - `none`: nothing is recorded, so a count of zero means nothing.
+ */
+export const EXTENTS = ['full', 'partial', 'none'] as const;
+export type Extent = (typeof EXTENTS)[number];
+
+/**
+ * - `exact`: all timestamps come from one clock.
+ * - `approximate`: they come from several clocks that were aligned afterwards.
+ * - `none`: the source has no timestamps. Event times only give the order.
+ */
+export const TIME_QUALITIES = ['exact', 'approximate', 'none'] as const;
+export type TimeQuality = (typeof TIME_QUALITIES)[number];
+
+export type Coverage = Readonly<Record<Aspect, Extent>> & { readonly times: TimeQuality };
+
+/** A coverage with the given entries. Everything else is not observed. */
+export function observing(observed: Partial<Coverage>): Coverage {
+  return { ...everyAspect('none'), times: 'none', ...observed };
+}
+
+/** The coverage of the lab's own nodes, real or simulated. */
+export const FULL_COVERAGE: Coverage = { ...everyAspect('full'), times: 'exact' };
+
+function everyAspect(extent: Extent): Record<Aspect, Extent> {
+  return Object.fromEntries(ASPECTS.map((aspect) => [aspect, extent])) as Record<Aspect, Extent>;
+}
+
+/** Reads a stored coverage, which may come from an untrusted trace. A missing or invalid entry counts as not observed. */
+export function readCoverage(stored: Readonly<Record<string, unknown>>): Coverage {
+  const extents = ASPECTS.map((aspect) => [aspect, EXTENTS.find((one) => one === stored[aspect]) ?? 'none']);
+  const times = TIME_QUALITIES.find((one) => one === stored['times']) ?? 'none';
+  return { ...(Object.fromEntries(extents) as Record<Aspect, Extent>), times };
+}
+
+/** Whether the trace is a client history: it records operations, and nothing about the servers. */
+export function isClientHistory({ clients, roles }: Coverage): boolean {
+  return clients !== 'none' && roles === 'none';
+}
+
+/** Lists aspects in a sentence: `roles, terms or votes`. */
+export function aspectList(aspects: readonly Aspect[], conjunction: 'and' | 'or'): string {
+  const names: string[] = aspects.map((aspect) => ASPECT_NAMES[aspect]);
+  const last = names.pop() ?? '';
+  return names.length === 0 ? last : `${names.join(', ')} ${conjunction} ${last}`;
+}
+
+const TIME_NOTES: Readonly<Record<TimeQuality, readonly string[]>> = {
+  exact: [],
+  approximate: ['Times are approximate.'],
+  none: ['The source has no timestamps, so durations are unknown.'],
+};
+
+/** Sentences that say what the trace lacks. Empty if the coverage is full. */
+export function coverageNotes(coverage: Coverage): string[] {
+  const note = (label: string, extent: Extent): string[] => {
+    const aspects = ASPECTS.filter((aspect) => coverage[aspect] === extent);
+    return aspects.length === 0 ? [] : [`${label}: ${aspects.map((one) => ASPECT_NAMES[one]).join(', ')}.`];
+  };
+  return [
+    ...note('Not recorded', 'none'),
+    ...note('Partly recorded', 'partial'),
+    ...TIME_NOTES[coverage.times],
+  ];
+}

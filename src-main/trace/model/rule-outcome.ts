@@ -1,0 +1,17 @@
+/** The outcome of a rule as people read it. Unlike the verdict in JSON, it separates a rule that held from one that was never exercised. */
+import type { LiveRule } from './live-snapshot.ts';
+
+export type RuleOutcome = LiveRule['verdict'] | 'not exercised';
+
+type Standing = Pick<LiveRule, 'verdict' | 'checked'>;
+
+/** A rule is not exercised if the trace has the evidence that it needs, but the run gave it nothing to compare. */
+export function outcomeOf({ verdict, checked }: Standing): RuleOutcome {
+  return verdict === 'holds' && checked === 0 ? 'not exercised' : verdict;
+}
+
+export function countOutcomes(rules: readonly Standing[]): Record<RuleOutcome, number> {
+  const counts = { violated: 0, unknown: 0, holds: 0, 'not exercised': 0 };
+  for (const rule of rules) counts[outcomeOf(rule)]++;
+  return counts;
+}

@@ -1,0 +1,71 @@
+import { describe, expect, it } from 'vitest';
+import { RunChecks } from '../../../src-main/checks/live/run-checks.ts';
+import { supportedReading } from '../../../src-main/experiments/measures/evidence.ts';
+import { FULL_COVERAGE, type Coverage } from '../../../src-main/trace/model/coverage.ts';
+import { formatCoverage } from '../../../src-main/trace/model/format-coverage.ts';
+import { countOutcomes, outcomeOf } from '../../../src-main/trace/model/rule-outcome.ts';
+
+const LOGS = formatCoverage('server-logs', true);
+
+/** Live checks after n1 became leader and then truncated its log. */
+function liveChecks(coverage: Coverage): RunChecks {
+  const checks = new RunChecks({ clientSessions: true, coverage });
+  const head = (seq: number) => ({ source: 'n1', incarnation: 1, seq, atNs: seq, step: seq });
+  const log = [{ first: 1, last: 2, term: 1 }];
+  checks.feed({
+    ...head(1),
+    kind: 'node-started',
+    pid: 1,
+    term: 1,
+    votedFor: null,
+    lastIndex: 2,
+    applied: 0,
+    log,
+  });
+  checks.feed({ ...head(2), kind: 'role', from: 'candidate', to: 'leader', term: 2, reason: '' });
+  checks.feed({ ...head(3), kind: 'truncate', first: 2, last: 2, reason: '' });
+  checks.finish();
+  return checks;
+}
+
+const outcomes = ({ standings }: RunChecks): Record<string, string> =>
+  Object.fromEntries(standings.map((standing) => [standing.rule, outcomeOf(standing)]));
+
+describe('live checks', () => {
+  it('with full coverage keep the verdict of a rule that compared nothing, and do not count it as holding', () => {
+    const checks = liveChecks(FULL_COVERAGE);
+    expect(outcomes(checks)).toMatchObject({
+      'election-safety': 'holds',
+      'leader-append-only': 'violated',
+      'vote-durability': 'not exercised',
+      linearizability: 'not exercised',
+    });
+    expect(checks.standings).toContainEqual({
+      rule: 'linearizability',
+      verdict: 'holds',
+      checked: 0,
+      violations: 0,
+    });
+    expect(countOutcomes(checks.standings)).toMatchObject({ holds: 2, violated: 1, unknown: 0 });
+  });
+
+  it('are unknown, and find nothing, without the evidence that a rule needs', () => {
+    const checks = liveChecks(LOGS);
+    expect(outcomes(checks)).toMatchObject({
+      'election-safety': 'holds',
+      'leader-append-only': 'unknown',
+      'vote-durability': 'unknown',
+      linearizability: 'unknown',
+    });
+    expect(checks.takeFindings()).toEqual([]);
+    expect(checks.standings.find(({ rule }) => rule === 'exactly-once')?.reason).toBe(
+      'the trace does not record log contents, commits or client operations',
+    );
+  });
+});
+
+it('a measure of an experiment is exact, a lower bound or missing, by the coverage of its trial', () => {
+  expect(supportedReading('leaderless', 40, FULL_COVERAGE)).toBe(40);
+  expect(supportedReading('leaderless', 40, LOGS)).toEqual({ atLeast: 40 });
+  expect(supportedReading('bytesPerElection', 0, LOGS)).toBeNull();
+});
