@@ -12,36 +12,36 @@ source: Help, Planted bugs
 # Each is brought out by its scenario, before anybody looks.
 bugs:
   - bug: vote-not-durable
-    culprit: n2 votes for n1 in term 1
+    culprit: { node: n2, event: vote, where: { candidate: n1, term: 1 } }
     hint: Look at n2 when it hears RequestVote for the first time, and at what leaves it before its disk is done.
     explain: >-
       n2 answered before its vote was on disk. The power cut took the vote, so n2 voted again in the same term, and two nodes led it. Raft
       libraries had this bug.
   - bug: step-down-clears-vote
-    culprit: n2 votes for n1 in term 1
+    culprit: { node: n2, event: vote, where: { candidate: n1, term: 1 } }
     hint: Look at n2 when the old request of n1 reaches it. For whom had it voted in that term?
     explain: >-
       n2 had voted for itself in term 1. It forgot that when it became a follower, and voted a second time in the same term. CCF, a framework of Microsoft's, had this bug.
   - bug: ack-before-durable
-    culprit: n2 appends entry 1 of term 1
+    culprit: { node: n2, event: append, where: { first: 1, last: 1, term: 1 } }
     hint: Look at n2 when it appends entry 1, and at what leaves it before its disk is done.
     explain: >-
       n2 said that it has the entry before its disk had it, and lost it in a power cut before you came. n1 had counted on it and told the
       client ok. The store etcd did so in clusters of one member.
   - bug: append-truncates-match
-    culprit: n2 removes entries
+    culprit: { node: n2, event: truncate }
     hint: Look at the log of n2 when an old AppendEntries arrives a second time.
     explain: >-
       The old message agreed with the log of n2, and still n2 threw away what stood behind it, which it had acknowledged already. Libraries
       of Raft had this bug.
   - bug: commit-old-term
-    culprit: n1 commits entry 1
+    culprit: { node: n1, event: commit, where: { to: 1 } }
     hint: Look at what n1 commits in term 3, and of which term that entry is.
     explain: >-
       n1 committed an entry of term 1 because two of three had it. n3, whose last entry is of term 2, could still be elected and replace it.
       This is Figure 8 of the paper, and several libraries had the bug.
   - bug: snapshot-drops-log
-    culprit: n2 saves a snapshot
+    culprit: { node: n2, event: snapshot, where: { stage: saved } }
     hint: Look at the log of n2 before and after it saves its snapshot.
     explain: >-
       The snapshot of n2 held entry 1, and n2 gave up entry 2 as well, which it had acknowledged. n1 had counted on it. Camunda had this bug.

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { Cluster } from '../cluster/cluster.ts';
 import type { ProtocolOptions } from '../consensus/protocols.ts';
 import type { NodeId } from '../consensus/replica.ts';
+import { dropReason } from '../node/faults/link-door.ts';
 import type { FaultId, Nanoseconds } from '../trace/model/events.ts';
 import type { Fault } from '../trace/model/faults/fault.ts';
 import { allLinks } from '../trace/model/faults/links.ts';
@@ -115,7 +116,8 @@ export async function measureLoss(folder: string, messages = 12_000): Promise<Fa
     messages,
   });
   const lost = copies.filter(({ fate }) => fate !== 'delivered');
-  const otherwise = lost.filter(({ reason }) => reason !== `loss (${fault})`).length;
+  const byFault = dropReason({ id: fault, fault: { type: 'loss' } });
+  const otherwise = lost.filter(({ reason }) => reason !== byFault).length;
   return { messages: copies.length, share: (lost.length - otherwise) / copies.length, otherwise };
 }
 

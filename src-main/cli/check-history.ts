@@ -80,7 +80,7 @@ async function judgeFile(
   } catch (error) {
     if (error instanceof ExchangeRefused || error instanceof NoBeginning) throw new UsageError(error.message);
     if (!(error instanceof Unfit)) throw error;
-    const line = Number(/line (\d+)/.exec(error.call.id)?.[1] ?? 1);
+    const line = error.call.line ?? 1;
     const remedy =
       error instanceof Malformed
         ? 'Write what is expected and what is to be, as [1 2].'

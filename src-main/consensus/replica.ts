@@ -4,6 +4,7 @@
  * A replica is a pure state machine: it is created from its persisted rows and fed one input at a time; whatever
  * the host must do comes back as data. Time and randomness come in from outside. Nothing here speaks of one protocol.
  */
+import type { ComparedLogs, ReasonCode } from './reasons.ts';
 
 export type NodeId = string;
 /** Milliseconds on the node's own clock; fractional; never decreases between two steps. */
@@ -190,6 +191,7 @@ export type Reply =
       readonly id: OperationId;
       readonly leader: NodeId | undefined;
       readonly reason: string;
+      readonly reasonCode?: ReasonCode;
     }
   /** Certainly not taken, and not because another node leads: try again later. */
   | { readonly kind: 'refused'; readonly id: OperationId; readonly reason: string }
@@ -240,6 +242,7 @@ export type Transition =
       readonly to: Role;
       readonly term: Term;
       readonly reason: string;
+      readonly reasonCode?: ReasonCode;
     }
   | { readonly kind: 'term'; readonly from: Term; readonly to: Term; readonly reason: string }
   | {
@@ -261,6 +264,7 @@ export type Transition =
       readonly slot: LogIndex;
       readonly ballot: Term;
       readonly reason: string;
+      readonly reasonCode?: ReasonCode;
       readonly by?: Term;
       readonly pauseMs?: Milliseconds;
     }
@@ -391,4 +395,11 @@ export type Transition =
       readonly timeoutMs: Milliseconds;
     }
   /** A message or proposal was refused. `peer` sent the message, or answered with a refusal; for a proposal, the replica itself. */
-  | { readonly kind: 'refuse'; readonly what: string; readonly peer: NodeId; readonly reason: string };
+  | {
+      readonly kind: 'refuse';
+      readonly what: string;
+      readonly peer: NodeId;
+      readonly reason: string;
+      readonly reasonCode?: ReasonCode;
+      readonly logs?: ComparedLogs;
+    };

@@ -32,9 +32,6 @@ const HAPPENINGS: ReadonlySet<EventKind> = new Set<EventKind>([
 
 const CALLS = Object.keys(CALL_FORMS);
 
-/** Why a vote is refused to a node whose log is not as new. */
-const BEHIND = /^log .* behind /;
-
 /** What a button asked for last, which may be several operations. */
 interface Offered {
   readonly operations: Set<OperationId>;
@@ -199,7 +196,7 @@ function whoFailed(event: TraceEvent): NodeId | undefined {
 }
 
 function whoWasBehind(event: TraceEvent): NodeId | undefined {
-  return event.kind === 'refuse' && BEHIND.test(event.reason) ? event.peer : undefined;
+  return event.kind === 'refuse' && event.reasonCode === 'log-behind' ? event.peer : undefined;
 }
 
 function standingOf(offered: Offered | undefined): OfferStanding | undefined {

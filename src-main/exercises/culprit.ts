@@ -1,7 +1,9 @@
 /** The first event that should not have been in a run with a planted bug, and whether somebody pointed at it. */
-import { describeEvent } from '../trace/model/describe.ts';
 import { eventId, type EventId, type Nanoseconds, type TraceEvent } from '../trace/model/events.ts';
+import { releasedReasonFacts } from '../trace/model/released-reasons.ts';
+import type { EventPattern } from './culprit-form.ts';
 import type { Exercise } from './exercise.ts';
+import { releasedSentence } from './released-sentences.ts';
 
 interface Found {
   readonly event: EventId;
@@ -10,29 +12,47 @@ interface Found {
   readonly of: EventId;
 }
 
+/** `reworded`: the event matches a phrase except for the wording of its reason. */
+type Match = 'exact' | 'reworded' | undefined;
+
 export class Culprit {
-  /** How the sentence of the event begins, one a bug. */
-  readonly #sentences: readonly string[];
-  readonly #wanted: ReadonlySet<string>;
-  readonly #found = new Map<string, Found>();
+  /** One search per bug: the trace says which bug was drawn only after its events. */
+  readonly #searches: { readonly wanted: EventPattern | string; exact?: Found; reworded?: Found }[];
 
   constructor({ bugs = [] }: Pick<Exercise, 'bugs'>) {
-    this.#sentences = bugs.map(({ culprit }) => culprit);
-    this.#wanted = new Set(this.#sentences);
+    this.#searches = bugs.map(({ culprit }) => ({ wanted: culprit }));
   }
 
-  /** Which bug it is, is known only afterwards. */
   take(event: TraceEvent): void {
-    if (this.#found.size === this.#wanted.size) return;
-    const said = describeEvent(event, 'raft');
-    for (const sentence of this.#wanted)
-      if (!this.#found.has(sentence) && said.startsWith(sentence)) this.#found.set(sentence, foundIn(event));
+    for (const search of this.#searches) {
+      if (search.exact !== undefined) continue;
+      const { wanted } = search;
+      const match = typeof wanted === 'string' ? matchPhrase(wanted, event) : matchPattern(wanted, event);
+      if (match !== undefined) search[match] ??= foundIn(event);
+    }
   }
 
   /** @param drawn which bug it is, from 1 on */
   of(drawn: number): Found | undefined {
-    return this.#found.get(this.#sentences[drawn - 1] ?? '');
+    const search = this.#searches[drawn - 1];
+    return search?.exact ?? search?.reworded;
   }
+}
+
+function matchPattern({ node, event: kind, where = {} }: EventPattern, event: TraceEvent): Match {
+  if (event.source !== node || event.kind !== kind) return undefined;
+  return Object.entries(where).every(([name, value]) => Reflect.get(event, name) === value)
+    ? 'exact'
+    : undefined;
+}
+
+function matchPhrase(phrase: string, event: TraceEvent): Match {
+  const { head, tail } = releasedSentence(event);
+  if (`${head}${tail ?? ''}`.startsWith(phrase)) return 'exact';
+  if (tail === undefined || !phrase.startsWith(head)) return undefined;
+  // The phrase quotes a reason. If that reason has a code, the event must have the same one.
+  const code = releasedReasonFacts(event.kind, event.source, phrase.slice(head.length))?.reasonCode;
+  return code === undefined || code === Reflect.get(event, 'reasonCode') ? 'reworded' : undefined;
 }
 
 function foundIn(event: TraceEvent): Found {

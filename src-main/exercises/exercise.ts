@@ -11,6 +11,7 @@ import { scenarioSchema } from '../scenarios/scenario.ts';
 import { FileError, readText } from '../scenarios/text-file.ts';
 import { readYaml } from '../scenarios/yaml-file.ts';
 import { resourceFolder } from '../runtime/resources.ts';
+import { culpritForm } from './culprit-form.ts';
 import { expanded, scenarioFields } from './exercise-scenario.ts';
 import { ACTS, IN_PANEL, momentForm, wantedForm } from './moments.ts';
 
@@ -68,8 +69,8 @@ function fieldsRead(as: Reading) {
       .array(
         z.strictObject({
           bug: z.enum(PLANTED_BUGS, `a planted bug is one of ${PLANTED_BUGS.join(', ')}`),
-          /** How the sentence of the first event begins that should not have been, as `lab trace events` prints it. */
-          culprit: line,
+          /** The first event that breaks a rule. */
+          culprit: culpritForm,
           /** The last one: where to look. */
           hint: line,
           explain: z.string().trim().min(1).max(1_000),

@@ -95,7 +95,9 @@ export function flawOfOptions(
   if (foreign !== undefined)
     return { option: foreign, text: `${foreign} is no option of ${protocolName(protocol)}` };
   const text = flaw(options, voters);
-  if (text !== undefined) return { option: /^\w+/.exec(text)?.[0] ?? '', text };
+  // The first option that the message names, wherever it appears.
+  if (text !== undefined)
+    return { option: text.match(/\w+/g)?.find((word) => Object.hasOwn(forms, word)) ?? '', text };
   const { heartbeatMs, electionTimeoutMs } = options;
   if (heartbeatMs < electionTimeoutMs.min) return undefined;
   return {

@@ -142,7 +142,7 @@ function explainRequestVote(message: MessageDetail, effects: readonly EventDetai
     if (event.kind === 'vote' && event.candidate === from && event.term === term) {
       return {
         title: 'Why it was granted',
-        text: `${to} had no other vote in term ${term}, and the candidate's ${event.reason.replace(' not behind ', ' is not behind ')}. The vote was on ${to}'s disk before the reply left.`,
+        text: `${to} had no other vote in term ${term}, and the candidate's log is at least as up to date as its own (${event.reason}). The vote was on ${to}'s disk before the reply left.`,
         sections: ['5.2', '5.4.1'],
       };
     }

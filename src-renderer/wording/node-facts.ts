@@ -3,9 +3,6 @@ import type { NodeState, ProtocolWords } from '../../src-main/api/index.ts';
 import { stageWords } from './ballots.ts';
 import { count, milliseconds, span } from './figures.ts';
 
-/** Raft's reason for keeping a vote back: `log 11@3 behind 9@6`. */
-const LOG_BEHIND = /^log (\d+)@(\d+) behind (\d+)@(\d+)$/;
-
 /** A node's process, vote, log and disk at a moment as names and values. */
 export function nodeFacts(
   node: NodeState,
@@ -44,11 +41,11 @@ export function nodeFacts(
   if (node.status === 'running' && node.role !== 'leader' && leftNs > 0)
     facts.push(['times out', `in ${span(leftNs)}${node.role === 'follower' ? ' at the earliest' : ''}`]);
   if (!node.error || failed) return facts;
-  const behind = LOG_BEHIND.exec(node.error);
-  if (behind === null) facts.push(['last refusal', `by it or to it: ${words.reason(node.error)}`]);
+  if (node.refusedLogs === undefined)
+    facts.push(['last refusal', `by it or to it: ${words.reason(node.error)}`]);
   else {
-    const [, index, term, ownIndex, ownTerm] = behind;
-    const why = `the candidate's log ended with entry ${index} of term ${term}, its own with entry ${ownIndex} of term ${ownTerm}`;
+    const { candidate, voter } = node.refusedLogs;
+    const why = `the candidate's log ended with entry ${candidate.index} of term ${candidate.term}, its own with entry ${voter.index} of term ${voter.term}`;
     facts.splice(1, 0, ['refused a vote', why]);
   }
   return facts;

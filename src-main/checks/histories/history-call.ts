@@ -4,6 +4,8 @@ import type { Edn } from '../../trace/exchange/edn.ts';
 export interface HistoryCall {
   /** Unique within its history: where it stands, or the operation of a trace. */
   readonly id: string;
+  /** The line of the file on which the call begins; absent for a trace. */
+  readonly line?: number;
   readonly process: string;
   readonly f: string;
   /** The object that was called, where it stands beside the value. */

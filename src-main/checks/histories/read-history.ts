@@ -113,10 +113,15 @@ class Reading {
     return this.#calls.sort((a, b) => a.invoked - b.invoked);
   }
 
-  #callOf({ op, note }: Begun<Place>, end: HistoryOp | undefined, completed: number | null): HistoryCall {
+  #callOf(
+    { op, line, note }: Begun<Place>,
+    end: HistoryOp | undefined,
+    completed: number | null,
+  ): HistoryCall {
     const { process, f, value } = op;
     return {
       id: note.id,
+      line,
       process,
       f,
       key: end?.key ?? op.key,

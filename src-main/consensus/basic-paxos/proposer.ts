@@ -2,6 +2,7 @@
  * The proposer (Paxos Made Simple §2.2). It proposes the commands of its own clients, one after another, each for the first slot that it does not
  * know to be chosen. Where another value must be proposed there, its own waits for the next slot.
  */
+import type { Reason } from '../reasons.ts';
 import { weightOf } from '../entry-weight.ts';
 import { invariant } from '../invariant.ts';
 import { ballotAbove, proposerOf } from '../paxos/ballots.ts';
@@ -106,8 +107,8 @@ function propose(basic: BasicPaxosState, attempt: Attempt): void {
     return;
   }
   attempt.value = value;
-  const reason = whyThisValue(attempt, safe);
-  basic.out.transitions.push({ kind: 'ballot', stage: 'proposed', slot, ballot, reason });
+  const why = whyThisValue(attempt, safe);
+  basic.out.transitions.push({ kind: 'ballot', stage: 'proposed', slot, ballot, ...why });
   accept(basic, value, ballot);
   ask(basic, attempt);
 }
@@ -120,11 +121,13 @@ function ownValue({ waiting }: BasicPaxosState, { slot, ballot }: Attempt): Entr
   return { index: slot, term: ballot, kind: 'command', data, id };
 }
 
-function whyThisValue({ promises }: Attempt, safe: AcceptedEntry | undefined): string {
-  if (safe === undefined)
-    return `its own: nobody of ${[...promises.keys()].sort().join(', ')} has accepted any`;
+function whyThisValue({ promises }: Attempt, safe: AcceptedEntry | undefined): Reason {
+  if (safe === undefined) {
+    const asked = [...promises.keys()].sort().join(', ');
+    return { reason: `its own: nobody of ${asked} has accepted any`, reasonCode: 'own-value' };
+  }
   const tellers = [...promises].filter(([, entry]) => entry?.ballot === safe.ballot).map(([node]) => node);
-  return `that of ballot ${safe.ballot}, which ${tellers.sort().join(' and ')} accepted`;
+  return { reason: `that of ballot ${safe.ballot}, which ${tellers.sort().join(' and ')} accepted` };
 }
 
 /** Its own acceptance is on disk, or another acceptor's. */

@@ -2,6 +2,7 @@
  * Phase 1 as the proposer sees it (Paxos Made Simple §2.2, §3): one Prepare for all slots behind the chosen prefix. Any server may win,
  * also one that lacks much: it learns what is chosen, and takes over what may be.
  */
+import { reasonFields, type Reason } from '../reasons.ts';
 import type { Entry, LogIndex, NodeId } from '../replica.ts';
 import { hearsLeader } from './acceptor.ts';
 import { ballotAbove } from './ballots.ts';
@@ -15,18 +16,19 @@ import { changeLeader, changeRole, outbid } from './roles.ts';
 import { resetElectionTimer, type PaxosState, type Report } from './state.ts';
 
 /** Begins a ballot of its own. It is on disk before anybody is asked, so that no restart uses it twice. */
-export function stand(paxos: PaxosState, reason: string): void {
+export function stand(paxos: PaxosState, why: string | Reason): void {
   if (!mayVote(paxos)) {
     refuse(paxos, 'campaign', paxos.id, whyNoVote(paxos));
     paxos.deadline = undefined;
     return;
   }
   const { id, promise, log, configuration } = paxos;
+  const { reason } = reasonFields(why);
   const ballot = ballotAbove(Math.max(paxos.seen, promise), id);
   paxos.out.transitions.push({ kind: 'term', from: promise, to: ballot, reason });
   paxos.promise = ballot;
   paxos.seen = ballot;
-  changeRole(paxos, 'candidate', reason);
+  changeRole(paxos, 'candidate', why);
   changeLeader(paxos, null);
   paxos.out.transitions.push({ kind: 'vote', term: ballot, candidate: id, reason });
   resetElectionTimer(paxos);

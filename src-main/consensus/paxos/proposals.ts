@@ -3,15 +3,15 @@ import { weightOf } from '../entry-weight.ts';
 import type { Entry, LogIndex, Proposal } from '../replica.ts';
 import { propose, sendFresh } from './leader.ts';
 import { refuse } from './learner-state.ts';
-import { whoLeads, type PaxosState } from './state.ts';
+import { redirection, type PaxosState } from './state.ts';
 
 export function takeProposals(paxos: PaxosState, proposals: readonly Proposal[]): void {
   if (proposals.length === 0) return;
   if (paxos.role !== 'leader') {
     const leader = paxos.leader ?? undefined;
-    const reason = whoLeads(paxos);
-    for (const { id } of proposals) paxos.out.replies.push({ kind: 'redirect', id, leader, reason });
-    sayRefused(paxos, proposals, reason);
+    const why = redirection(paxos);
+    for (const { id } of proposals) paxos.out.replies.push({ kind: 'redirect', id, leader, ...why });
+    sayRefused(paxos, proposals, why.reason);
     return;
   }
   const taken = withinLimit(paxos, proposals);

@@ -3,12 +3,13 @@
  * has arrived, or by the lease that the last confirmed round gave. A quorum that accepts is enough for either, because every later leader
  * must have asked one of it.
  */
+import { reasonFields, type Reason } from '../reasons.ts';
 import { leaseMs } from '../log-options.ts';
 import type { LogIndex, NodeId, ReadRequest } from '../replica.ts';
 import { startRound } from './leader.ts';
 import type { ReadIndex, ReadIndexReply } from './messages.ts';
 import { refuse } from './learner-state.ts';
-import { whoLeads, type PaxosState, type PendingReads, type ReadQuestion } from './state.ts';
+import { redirection, type PaxosState, type PendingReads, type ReadQuestion } from './state.ts';
 
 const FORWARDED_MAX = 1024;
 /** Where a replica may begin to count its questions. */
@@ -119,7 +120,7 @@ export function updateLease(paxos: PaxosState, reason: string): void {
 function forward(paxos: PaxosState, question: ReadQuestion): void {
   const { leader, id, promise: term } = paxos;
   if (leader === null) {
-    refuseReads(paxos, question, whoLeads(paxos));
+    refuseReads(paxos, question, redirection(paxos));
     return;
   }
   const context = nextContext(paxos);
@@ -174,12 +175,14 @@ export function handleReadIndexReply(paxos: PaxosState, { from, body }: ReadInde
 export function endReads(paxos: PaxosState): void {
   const ended: ReadQuestion[] = [...paxos.pendingReads.splice(0), ...paxos.earlyReads.splice(0)];
   for (const { ids } of paxos.forwardedReads.splice(0)) ended.push({ mode: 'read-index', ids });
-  for (const question of ended) refuseReads(paxos, question, whoLeads(paxos));
+  for (const question of ended) refuseReads(paxos, question, redirection(paxos));
 }
 
-function refuseReads(paxos: PaxosState, { mode, ids, asker }: ReadQuestion, reason: string): void {
+function refuseReads(paxos: PaxosState, { mode, ids, asker }: ReadQuestion, why: string | Reason): void {
+  const fields = reasonFields(why);
+  const { reason } = fields;
   const leader = paxos.leader ?? undefined;
-  for (const id of ids) paxos.out.replies.push({ kind: 'redirect', id, leader, reason });
+  for (const id of ids) paxos.out.replies.push({ kind: 'redirect', id, leader, ...fields });
   if (asker !== undefined) answer(paxos, asker, { index: null, reason });
   refuse(paxos, mode === 'lease' ? 'lease read' : 'ReadIndex read', asker?.peer ?? paxos.id, reason);
 }

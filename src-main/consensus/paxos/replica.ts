@@ -97,7 +97,11 @@ function dispatch(paxos: PaxosState, input: Input): void {
 function onTimeout(paxos: PaxosState): void {
   if (paxos.deadline === undefined || paxos.now < paxos.deadline) return;
   if (paxos.role === 'leader') heartbeat(paxos);
-  else stand(paxos, `election timeout ${Math.round(paxos.electionTimeoutMs)} ms`);
+  else
+    stand(paxos, {
+      reason: `election timeout ${Math.round(paxos.electionTimeoutMs)} ms`,
+      reasonCode: 'election-timeout',
+    });
 }
 
 /** Its own promise and its own acceptances count once they are durable. */

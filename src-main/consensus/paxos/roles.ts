@@ -1,4 +1,5 @@
 /** Promises and the roles that come and go with them. */
+import { reasonFields, type Reason } from '../reasons.ts';
 import type { NodeId, Role, Term } from '../replica.ts';
 import { invariant } from '../invariant.ts';
 import { endReads } from './reads.ts';
@@ -47,13 +48,13 @@ export function stepDown(paxos: PaxosState, reason: string): void {
 }
 
 /** Also says an attempt begun anew: a role transition from candidate to candidate. */
-export function changeRole(paxos: PaxosState, to: Role, reason: string): void {
+export function changeRole(paxos: PaxosState, to: Role, reason: string | Reason): void {
   const from = paxos.role;
   if (from === to && to !== 'candidate') return;
   paxos.role = to;
   paxos.reports.clear();
   paxos.peers.clear();
-  paxos.out.transitions.push({ kind: 'role', from, to, term: paxos.promise, reason });
+  paxos.out.transitions.push({ kind: 'role', from, to, term: paxos.promise, ...reasonFields(reason) });
 }
 
 export function changeLeader(paxos: PaxosState, leader: NodeId | null, ballot = paxos.promise): void {

@@ -1,4 +1,5 @@
 /** Everything that a replica of Multi-Paxos knows, and what one step has decided so far. The rules work on this record. */
+import type { Reason } from '../reasons.ts';
 import type { LogIndex, Milliseconds, NodeId, Proposal, ReadId, ReadMode, Term } from '../replica.ts';
 import { mayVote, type LearnerState } from './learner-state.ts';
 import type { AcceptedEntry } from './messages.ts';
@@ -111,6 +112,14 @@ export interface PaxosState extends LearnerState {
 /** Why somebody who does not lead has nothing to decide. */
 export function whoLeads({ leader, promise }: PaxosState): string {
   return leader === null ? `no leader known in ballot ${promise}` : `${leader} leads ballot ${promise}`;
+}
+
+/** Why a client must ask another node. */
+export function redirection(paxos: PaxosState): Reason {
+  const reason = whoLeads(paxos);
+  return paxos.leader === null || paxos.leader === paxos.id
+    ? { reason }
+    : { reason, reasonCode: 'other-leader' };
 }
 
 /** Draws a new election timeout and starts it, if there is a vote. Silent where the trace would drown: resets by heartbeats. */

@@ -1,4 +1,5 @@
 /** Leader election (§5.2) with the election restriction (§5.4.1), PreVote and leader stickiness (dissertation §9.6, §4.2.3). */
+import { reasonFields, type Reason } from '../reasons.ts';
 import { isVoter, votersOf } from '../members.ts';
 import type { NodeId } from '../replica.ts';
 import { invariant } from '../invariant.ts';
@@ -18,7 +19,7 @@ import {
 } from './state.ts';
 
 /** Stands for election, with a PreVote first where that is wanted. @returns whether it may */
-export function campaign(raft: RaftState, reason: string): boolean {
+export function campaign(raft: RaftState, reason: string | Reason): boolean {
   if (!mayStand(raft)) {
     refuse(raft, 'campaign', raft.id, refusalToCampaign(raft));
     raft.deadline = undefined;
@@ -36,7 +37,7 @@ function refusalToCampaign(raft: RaftState): string {
 }
 
 /** Asks whether an election could be won, and changes nothing until a quorum says so (dissertation §9.6). */
-function startPreVote(raft: RaftState, reason: string): void {
+function startPreVote(raft: RaftState, reason: string | Reason): void {
   changeRole(raft, 'pre-candidate', reason);
   changeLeader(raft, null);
   resetElectionTimer(raft);
@@ -54,10 +55,11 @@ function startPreVote(raft: RaftState, reason: string): void {
  *
  * @param transfer the leader asked for it, so its followers may leave it
  */
-export function startElection(raft: RaftState, reason: string, transfer = false): void {
+export function startElection(raft: RaftState, why: string | Reason, transfer = false): void {
   invariant(raft.role !== 'leader', 'a leader does not stand for election');
+  const { reason } = reasonFields(why);
   enterTerm(raft, raft.term + 1, reason);
-  changeRole(raft, 'candidate', reason);
+  changeRole(raft, 'candidate', why);
   changeLeader(raft, null);
   raft.votedFor = raft.id;
   raft.out.transitions.push({ kind: 'vote', term: raft.term, candidate: raft.id, reason });
@@ -105,12 +107,13 @@ export function handleRequestVote(raft: RaftState, message: RequestVote): void {
   const refusal = refusalOfVote(raft, message);
   if (refusal === undefined) grantVote(raft, message);
   else refuse(raft, message.type, message.from, refusal);
-  const body = refusal === undefined ? { granted: true } : { granted: false, reason: refusal };
+  const body =
+    refusal === undefined ? { granted: true } : { granted: false, reason: reasonFields(refusal).reason };
   const { id: from, term } = raft;
   raft.rules.sendVoteReply(raft, { type: 'RequestVoteReply', from, to: message.from, term, body });
 }
 
-function refusalOfVote(raft: RaftState, message: RequestVote): string | undefined {
+function refusalOfVote(raft: RaftState, message: RequestVote): string | Reason | undefined {
   if (message.term < raft.term) return `term ${message.term} is behind ${raft.term}`;
   if (raft.votedFor !== null && raft.votedFor !== message.from)
     return `already voted for ${raft.votedFor} in term ${raft.term}`;
@@ -126,11 +129,18 @@ function refusalOfDisk(raft: RaftState, { disk }: RequestVoteBody): string | und
 }
 
 /** §5.4.1, and tikv/raft-rs for priorities. */
-function refusalOfLog(raft: RaftState, body: RequestVoteBody): string | undefined {
+function refusalOfLog(raft: RaftState, body: RequestVoteBody): string | Reason | undefined {
   const { lastLogIndex, lastLogTerm, priority = 0 } = body;
   const { lastIndex, lastTerm } = raft.log;
   if (lastLogTerm < lastTerm || (lastLogTerm === lastTerm && lastLogIndex < lastIndex))
-    return `log ${logPosition(lastLogIndex, lastLogTerm)} behind ${logPosition(lastIndex, lastTerm)}`;
+    return {
+      reason: `log ${logPosition(lastLogIndex, lastLogTerm)} behind ${logPosition(lastIndex, lastTerm)}`,
+      reasonCode: 'log-behind',
+      logs: {
+        candidate: { index: lastLogIndex, term: lastLogTerm },
+        voter: { index: lastIndex, term: lastTerm },
+      },
+    };
   const own = raft.options.priorities[raft.id] ?? 0;
   if (priority < own && lastLogTerm === lastTerm && lastLogIndex === lastIndex && mayVote(raft))
     return `priority ${priority} is below ${own}`;
@@ -163,11 +173,12 @@ export function handlePreVote(raft: RaftState, message: PreVote): void {
   if (refusal !== undefined) refuse(raft, message.type, message.from, refusal);
   // A grant is for the term asked about, a refusal tells the own one (etcd-io/raft).
   const term = refusal === undefined ? message.term : raft.term;
-  const body = refusal === undefined ? { granted: true } : { granted: false, reason: refusal };
+  const body =
+    refusal === undefined ? { granted: true } : { granted: false, reason: reasonFields(refusal).reason };
   sendReply(raft, { type: 'PreVoteReply', from: raft.id, to: message.from, term, body });
 }
 
-function refusalOfPreVote(raft: RaftState, message: PreVote): string | undefined {
+function refusalOfPreVote(raft: RaftState, message: PreVote): string | Reason | undefined {
   const loyal = loyalty(raft, message);
   if (loyal !== undefined) return loyal;
   if (message.term < raft.term) return `term ${message.term} is behind ${raft.term}`;

@@ -3,7 +3,7 @@ import { weightOf } from '../entry-weight.ts';
 import type { LogIndex, Proposal } from '../replica.ts';
 import { appendEntry, sayAppended } from './persistence.ts';
 import { sendPending } from './replication.ts';
-import { refuse, whoLeads, type RaftState } from './state.ts';
+import { redirection, refuse, type RaftState } from './state.ts';
 
 /** Appends everything proposed in one turn and sends it to each follower, as far as its window allows. */
 export function propose(raft: RaftState, proposals: readonly Proposal[]): void {
@@ -64,9 +64,9 @@ export function noteCommitted(raft: RaftState, from: LogIndex): void {
 
 function redirect(raft: RaftState, proposals: readonly Proposal[]): void {
   const leader = raft.leader ?? undefined;
-  const reason = whoLeads(raft);
-  for (const { id } of proposals) raft.out.replies.push({ kind: 'redirect', id, leader, reason });
-  sayRefused(raft, proposals, reason);
+  const why = redirection(raft);
+  for (const { id } of proposals) raft.out.replies.push({ kind: 'redirect', id, leader, ...why });
+  sayRefused(raft, proposals, why.reason);
 }
 
 function refuseProposals(raft: RaftState, proposals: readonly Proposal[], reason: string): void {

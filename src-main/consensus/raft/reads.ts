@@ -2,6 +2,7 @@
  * Linearizable reads without an entry of their own (dissertation §6.4): by a round of heartbeats that confirms the leader after
  * the read has arrived (ReadIndex), or by the lease that the last confirmed round gave (§6.4.1). A follower asks the leader.
  */
+import { reasonFields, type Reason } from '../reasons.ts';
 import type { NodeId, ReadRequest } from '../replica.ts';
 import type { ReadIndex, ReadIndexReply } from './messages.ts';
 import { leaseMs } from '../log-options.ts';
@@ -11,7 +12,7 @@ import {
   configurationOf,
   refuse,
   sendReply,
-  whoLeads,
+  redirection,
   type PendingReads,
   type RaftState,
   type ReadQuestion,
@@ -117,7 +118,7 @@ export function updateLease(raft: RaftState, reason: string): void {
 function forward(raft: RaftState, question: ReadQuestion): void {
   const { leader } = raft;
   if (leader === null) {
-    refuseReads(raft, question, whoLeads(raft));
+    refuseReads(raft, question, redirection(raft));
     return;
   }
   const context = nextContext(raft);
@@ -182,15 +183,17 @@ export function handleReadIndexReply(raft: RaftState, message: ReadIndexReply): 
 export function endReads(raft: RaftState): void {
   const waiting = raft.pendingReads.length + raft.earlyReads.length + raft.forwardedReads.length;
   if (waiting === 0) return;
-  const reason = whoLeads(raft);
+  const reason = redirection(raft);
   const ended: ReadQuestion[] = [...raft.pendingReads.splice(0), ...raft.earlyReads.splice(0)];
   for (const { ids } of raft.forwardedReads.splice(0)) ended.push({ mode: 'read-index', ids });
   for (const question of ended) refuseReads(raft, question, reason);
 }
 
-function refuseReads(raft: RaftState, { mode, ids, asker }: ReadQuestion, reason: string): void {
+function refuseReads(raft: RaftState, { mode, ids, asker }: ReadQuestion, why: string | Reason): void {
+  const fields = reasonFields(why);
+  const { reason } = fields;
   const leader = raft.leader ?? undefined;
-  for (const id of ids) raft.out.replies.push({ kind: 'redirect', id, leader, reason });
+  for (const id of ids) raft.out.replies.push({ kind: 'redirect', id, leader, ...fields });
   if (asker !== undefined) answer(raft, asker, { index: null, reason });
   refuse(raft, mode === 'lease' ? 'lease read' : 'ReadIndex read', asker?.peer ?? raft.id, reason);
 }

@@ -121,7 +121,11 @@ function dispatch(raft: RaftState, input: Input): void {
 function onTimeout(raft: RaftState): void {
   if (raft.deadline === undefined || raft.now < raft.deadline) return;
   if (raft.role === 'leader') heartbeat(raft);
-  else campaign(raft, `election timeout ${Math.round(raft.electionTimeoutMs)} ms`);
+  else
+    campaign(raft, {
+      reason: `election timeout ${Math.round(raft.electionTimeoutMs)} ms`,
+      reasonCode: 'election-timeout',
+    });
 }
 
 function onPersisted(raft: RaftState, id: number): void {

@@ -1,4 +1,5 @@
 /** The rules for all servers of Figure 2: terms, and the way back to being a follower. */
+import { reasonFields, type Reason } from '../reasons.ts';
 import type { NodeId, Role, Term } from '../replica.ts';
 import { invariant } from '../invariant.ts';
 import { endReads } from './reads.ts';
@@ -41,13 +42,13 @@ export function becomeFollower(raft: RaftState, reason: string): void {
 }
 
 /** Also says an election begun anew: a role transition from candidate to candidate. */
-export function changeRole(raft: RaftState, to: Role, reason: string): void {
+export function changeRole(raft: RaftState, to: Role, reason: string | Reason): void {
   const from = raft.role;
   if (from === to && to !== 'candidate' && to !== 'pre-candidate') return;
   raft.role = to;
   raft.votes.clear();
   raft.progress.clear();
-  raft.out.transitions.push({ kind: 'role', from, to, term: raft.term, reason });
+  raft.out.transitions.push({ kind: 'role', from, to, term: raft.term, ...reasonFields(reason) });
 }
 
 export function changeLeader(raft: RaftState, leader: NodeId | null): void {

@@ -1,4 +1,5 @@
 /** Everything a Raft replica knows, and what one step has decided so far. The rules work on this record. */
+import { reasonFields, type Reason } from '../reasons.ts';
 import { isVoter } from '../members.ts';
 import type {
   Configuration,
@@ -171,9 +172,17 @@ export function whoLeads({ leader, term }: RaftState): string {
   return leader === null ? `no leader known in term ${term}` : `${leader} leads term ${term}`;
 }
 
+/** Why a client must ask another node. */
+export function redirection(raft: RaftState): Reason {
+  const reason = whoLeads(raft);
+  return raft.leader === null || raft.leader === raft.id
+    ? { reason }
+    : { reason, reasonCode: 'other-leader' };
+}
+
 /** Tells the trace what was refused and why. */
-export function refuse(raft: RaftState, what: string, peer: NodeId, reason: string): void {
-  raft.out.transitions.push({ kind: 'refuse', what, peer, reason });
+export function refuse(raft: RaftState, what: string, peer: NodeId, reason: string | Reason): void {
+  raft.out.transitions.push({ kind: 'refuse', what, peer, ...reasonFields(reason) });
 }
 
 /** Answers always wait for the disk: they speak of the term, the vote and the log, which must not be forgotten (Figure 2). */

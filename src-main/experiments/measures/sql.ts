@@ -228,5 +228,5 @@ FROM (
 ), 0) AS noOps
 FROM trial WHERE kind IN ('append', 'accept')`,
   `SELECT count(*) AS redirections FROM trial
-WHERE kind = 'answer' AND body ->> '$.outcome' = 'refused' AND body ->> '$.reason' LIKE '%leads%'`,
+WHERE kind = 'answer' AND body ->> '$.reasonCode' = 'other-leader'`,
 ];

@@ -135,12 +135,12 @@ export class LinkDoor {
   #takenAway(envelope: Envelope): boolean {
     const [partition] = this.#partitions;
     if (partition !== undefined) {
-      this.#drop(envelope, reasonOf(partition));
+      this.#drop(envelope, dropReason(partition));
       return true;
     }
     for (const loss of this.#losses) {
       if (!meets(loss.fault, envelope) || !this.#chance('loss', loss.fault.share)) continue;
-      this.#drop(envelope, reasonOf(loss));
+      this.#drop(envelope, dropReason(loss));
       return true;
     }
     return false;
@@ -201,7 +201,7 @@ export class LinkDoor {
   #pass(envelope: Envelope, deliver: Deliver): void {
     const [partition] = this.#partitions;
     if (partition !== undefined) {
-      this.#drop(envelope, reasonOf(partition));
+      this.#drop(envelope, dropReason(partition));
       return;
     }
     for (const { id, fault } of this.#clogs) {
@@ -239,7 +239,7 @@ export class LinkDoor {
     const [partition] = this.#partitions;
     for (const held of this.#held.filter(({ fault }) => fault === id))
       if (partition === undefined) this.release(held, 'deliver', undefined);
-      else this.release(held, 'drop', undefined, reasonOf(partition));
+      else this.release(held, 'drop', undefined, dropReason(partition));
   }
 
   /** The slowest part of a link comes first: rates, then delays. */
@@ -292,7 +292,14 @@ function meets(
   return messages === undefined || messages.includes(message.type);
 }
 
-function reasonOf({ id, fault }: ActingDoorFault): string {
+/** The reason that is recorded for a message that this fault drops. */
+export function dropReason({
+  id,
+  fault,
+}: {
+  readonly id: string;
+  readonly fault: { readonly type: string };
+}): string {
   return `${fault.type} (${id})`;
 }
 

@@ -107,7 +107,7 @@ export class Outbox<P extends Parcel> {
   }
 }
 
-function answerPayload({ operation, outcome, index, reason, read }: Answer): EventPayload {
+function answerPayload({ operation, outcome, index, reason, reasonCode, read }: Answer): EventPayload {
   // A write that went well is spared the spreads.
   if (index !== null && reason === null && read === 'log')
     return { kind: 'answer', operation, outcome, index };
@@ -117,6 +117,7 @@ function answerPayload({ operation, outcome, index, reason, read }: Answer): Eve
     outcome,
     ...(index === null ? undefined : { index }),
     ...(reason === null ? undefined : { reason }),
+    ...(reasonCode === undefined ? undefined : { reasonCode }),
     ...(read === 'log' ? undefined : { read }),
   };
 }

@@ -2,6 +2,7 @@
  * What the turn loop asks of the world. A node process gives it real ones (monotonic clock, SQLite, TCP, spool); the
  * simulation gives it virtual ones. Nothing here speaks of one protocol.
  */
+import type { ReasonCode } from '../../consensus/reasons.ts';
 import type {
   Entry,
   LogIndex,
@@ -127,6 +128,8 @@ export interface Answer {
   readonly index: LogIndex | null;
   readonly leader: NodeId | null;
   readonly reason: string | null;
+  /** Recorded in the trace; not sent to the client. */
+  readonly reasonCode?: ReasonCode | undefined;
   /** How a read was served; `log` for everything else. */
   readonly read: ReadHow;
 }

@@ -45,8 +45,9 @@ export class WaitingClients<P extends Parcel> {
     if (this.#waiting.get(operation) === undefined) return false;
     const nothing = { operation, value: null, index: null, reason, read: 'log' } as const;
     const leader = reply.kind === 'redirect' ? (reply.leader ?? null) : null;
+    const reasonCode = reply.kind === 'redirect' ? reply.reasonCode : undefined;
     const outcome = reply.kind === 'uncertain' ? 'uncertain' : 'refused';
-    this.#answer({ ...nothing, outcome, leader }, step, cause);
+    this.#answer({ ...nothing, outcome, leader, reasonCode }, step, cause);
     return true;
   }
 

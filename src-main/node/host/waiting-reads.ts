@@ -57,10 +57,11 @@ export class WaitingReads<P extends Parcel> {
     this.#asked.delete(id);
     const { client, read } = request;
     const leader = reply.kind === 'redirect' ? (reply.leader ?? null) : null;
+    const reasonCode = reply.kind === 'redirect' ? reply.reasonCode : undefined;
     const operation: OperationId = id;
     this.#outbox.stageAnswer(
       client,
-      { operation, outcome: 'refused', value: null, index: null, leader, reason, read },
+      { operation, outcome: 'refused', value: null, index: null, leader, reason, reasonCode, read },
       step,
       cause,
     );

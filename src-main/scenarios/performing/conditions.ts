@@ -184,7 +184,7 @@ function noteRole(candidacies: Candidacies, event: TraceEvent): void {
   const { timedOut } = candidacies;
   if (event.to === 'leader') candidacies.wonByTimeout = timedOut.has(event.source);
   if (event.from !== 'follower') return;
-  if (event.reason.startsWith('election timeout')) timedOut.add(event.source);
+  if (event.reasonCode === 'election-timeout') timedOut.add(event.source);
   else timedOut.delete(event.source);
 }
 

@@ -1,4 +1,7 @@
-/** Puts the content of one event into a hash. Events that come with every message are spelled out; the rest goes field by field. */
+/**
+ * Adds the content of one event to a hash. Frequent events are spelled out for speed; the rest are hashed field by field.
+ * Text that is written for people is left out, so rewording it does not change the hash of a run.
+ */
 import type { AppendEntriesReplyBody } from '../../consensus/raft/messages.ts';
 import type { RecordedEntries } from '../../node/host/recorded-body.ts';
 import type { EventHead, EventPayload, Nanoseconds } from '../../trace/model/events.ts';
@@ -11,6 +14,17 @@ interface RecordedAppendEntries {
   readonly leaderCommit: number;
   readonly round: number;
 }
+
+/** Fields of events, message bodies and commands that hold text for people. Only their presence is hashed. */
+const PROSE_FIELDS: ReadonlySet<string> = new Set([
+  'reason',
+  'what',
+  'error',
+  'refused',
+  'until',
+  'text',
+  'step',
+]);
 
 export function hashEvent(
   hash: ContentHash,
@@ -81,6 +95,15 @@ function hashPayload(hash: ContentHash, event: EventPayload): void {
       hash.text(event.timer);
       hash.number(event.lateNs);
       return;
+    case 'operator':
+      hashFields(hash, { ...event, command: undefined });
+      hashFields(hash, event.command);
+      return;
+    case 'process-exited':
+      // This reason is a code.
+      hash.text(event.reason);
+      hashFields(hash, event);
+      return;
     default:
       hashFields(hash, event);
   }
@@ -109,21 +132,20 @@ function hashBody(hash: ContentHash, type: string, body: object): void {
       hash.number(reply.round);
       hash.number(reply.conflictIndex ?? -1);
       hash.number(reply.conflictTerm ?? -1);
-      hash.text(reply.reason ?? '');
       hash.text(reply.disk ?? '');
       return;
     }
     default:
-      hash.value(body);
+      hashFields(hash, body);
   }
 }
 
-function hashFields(hash: ContentHash, payload: EventPayload): void {
-  const fields = payload as unknown as Readonly<Record<string, unknown>>;
+function hashFields(hash: ContentHash, record: object): void {
+  const fields = record as Readonly<Record<string, unknown>>;
   for (const field in fields) {
     const value = fields[field];
-    if (field === 'kind' || value === undefined) continue;
+    if (value === undefined) continue;
     hash.text(field);
-    hash.value(value);
+    if (!PROSE_FIELDS.has(field)) hash.value(value);
   }
 }

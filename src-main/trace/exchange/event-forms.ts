@@ -1,4 +1,5 @@
 /** The form of every field of every kind of event. The compiler misses a kind or a field that is not here. */
+import { REASON_CODES } from '../../consensus/reasons.ts';
 import type { EventKind, EventPayload } from '../model/events.ts';
 import { edn } from './edn-form.ts';
 import {
@@ -32,6 +33,8 @@ type FieldsOf<Kind extends EventKind> = {
 const role = oneOf('follower', 'pre-candidate', 'candidate', 'leader', 'learner', 'proposer');
 const outcome = oneOf('ok', 'fail', 'unknown');
 const read = optional(word);
+const reasonCode = optional(oneOf(...REASON_CODES));
+const logEnd = recordOf({ index: count, term: count });
 const run = recordOf({ first: count, last: count, term: count, ballot: optional(count) });
 const created = optional(listOf(recordOf({ id: optional(operation), data: command })));
 const configuration = recordOf({
@@ -44,7 +47,7 @@ const configuration = recordOf({
 });
 
 export const EVENT_FORMS: { readonly [Kind in EventKind]: FieldsOf<Kind> } = {
-  role: { from: role, to: role, term: count, reason: sentence },
+  role: { from: role, to: role, term: count, reason: sentence, reasonCode },
   term: { from: count, to: count, reason: sentence },
   vote: { term: count, candidate: source, reason: sentence, slot: optional(count) },
   ballot: {
@@ -52,6 +55,7 @@ export const EVENT_FORMS: { readonly [Kind in EventKind]: FieldsOf<Kind> } = {
     slot: count,
     ballot: count,
     reason: sentence,
+    reasonCode,
     by: optional(count),
     pauseMs: optional(number),
   },
@@ -108,7 +112,13 @@ export const EVENT_FORMS: { readonly [Kind in EventKind]: FieldsOf<Kind> } = {
     keepsBehind: optional(flag),
   },
   compact: { to: count, term: count },
-  refuse: { what: sentence, peer: source, reason: sentence },
+  refuse: {
+    what: sentence,
+    peer: source,
+    reason: sentence,
+    reasonCode,
+    logs: optional(recordOf({ candidate: logEnd, voter: logEnd })),
+  },
   'timer-armed': { timer: word, deadlineNs: number, timeoutMs: number },
   'timer-fired': { timer: word, lateNs: number },
   'process-spawned': { node: source, pid: count, port: optional(count), of: count },
@@ -166,7 +176,7 @@ export const EVENT_FORMS: { readonly [Kind in EventKind]: FieldsOf<Kind> } = {
   apply: { from: count, to: count, hash: count, skipped: optional(listOf(count)) },
   restore: { index: count, bytes: count },
   request: { operation, read },
-  answer: { operation, outcome: word, index: optional(count), reason: optional(secret), read },
+  answer: { operation, outcome: word, index: optional(count), reason: optional(secret), reasonCode, read },
   link: { peer: source, state: oneOf('up', 'down'), reason: secret, inbound: optional(flag) },
   complaint: { about: word, times: count, forNs: number, worstNs: optional(number) },
   invoke: {

@@ -1,4 +1,5 @@
 /** One operation of a history, whichever tool wrote it and however. */
+import { isReleasedCasMismatch } from '../model/released-reasons.ts';
 import { canonicalEdn, Keyword } from './edn.ts';
 import type { Edn, EdnMap } from './edn.ts';
 import { refused } from './json-line.ts';
@@ -31,9 +32,7 @@ const GIVING: ReadonlySet<string> = new Set(['read', 'get', 'r', 'dequeue', 'rec
  * FAILED_PRECONDITION is of a node that does not lead.
  */
 const MISMATCH = /\b(?:compared unequal|compare[ -]failed|precondition-failed)\b/i;
-/** `k holds "1", not "2"`, as nodes of ours say it. */
-const HOLDS_OTHER = /^(?=.* holds ).*(?:nothing|"), not (?:nothing|")/s;
-/** The error of such a one in a trace that has no entries, where nothing else would tell. */
+/** The error of such a compare-and-set in exported histories and in traces made of them. It is part of those formats: do not reword it. */
 export const COMPARED_UNEQUAL = 'compared unequal';
 
 /**
@@ -43,7 +42,7 @@ export const COMPARED_UNEQUAL = 'compared unequal';
 export function comparedUnequal({ type, f, value, error }: HistoryOp): boolean {
   const said = value instanceof Keyword ? value.name : error;
   if (type !== 'fail' || f !== 'cas') return false;
-  return said === undefined || MISMATCH.test(said) || HOLDS_OTHER.test(said);
+  return said === undefined || MISMATCH.test(said) || isReleasedCasMismatch(said);
 }
 
 /** Whether the value of a call is a pair with the key, as in Jepsen's `independent` tests: `[0 nil]`, and of a cas `[0 [1 2]]`. */

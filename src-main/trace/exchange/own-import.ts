@@ -1,7 +1,8 @@
 /** Takes our own ndjson back, without loss: see `own-format.ts`. */
 import { readCoverage } from '../model/coverage.ts';
-import type { EventKind, TraceEvent } from '../model/events.ts';
+import type { EventKind, EventPayload, TraceEvent } from '../model/events.ts';
 import { deriveCoverage } from '../model/format-coverage.ts';
+import { withReasonCode } from '../model/released-reasons.ts';
 import { EVENT_FORMS } from './event-forms.ts';
 import { flawOfFields, isEventId } from './form.ts';
 import type { ImportedRun, ImportJob } from './importing.ts';
@@ -100,7 +101,7 @@ function takeEvent(job: ImportJob, { number }: Line, fields: Fields): void {
       atNs: atNs as number,
       step: step as number,
       cause: (cause as string | undefined) ?? null,
-      json: JSON.stringify(event),
+      json: JSON.stringify(withReasonCode(event as EventPayload, source)),
     });
   } catch (error) {
     if (error instanceof ReplayRefused) throw refused(job.file, number, error.message, AGAIN);

@@ -30,6 +30,8 @@ export interface ProposedValue {
   proposedNs: Nanoseconds;
   /** Why this one. */
   reason: string;
+  /** True if no acceptor reported a value, so the proposer was free to propose its own. */
+  isOwn: boolean;
   /** Whose client asked for it; null where the trace does not tell. */
   from: NodeId | null;
   /** `put lamp on`; null likewise. */
@@ -90,7 +92,12 @@ export class BallotFold {
     const row = this.#open.get(proposer);
     if (row?.ballot !== ballot) return;
     if (stage === 'proposed') {
-      row.value = { proposedNs: atNs, reason, ...this.#valueOf(event) };
+      row.value = {
+        proposedNs: atNs,
+        reason,
+        isOwn: event.reasonCode === 'own-value',
+        ...this.#valueOf(event),
+      };
       return;
     }
     this.#end(row, stage === 'ended' ? 'given-up' : stage, event, reason);

@@ -269,7 +269,8 @@ function describeExit(event: Extract<TraceEvent, { kind: 'process-exited' }>): s
   }
 }
 
-function describeCommand(command: object, protocol: ProtocolWords): string {
+/** Describes what an operator asked for, without who asked or whether it was refused. */
+export function describeCommand(command: object, protocol: ProtocolWords): string {
   const telling = tellingWords(command, protocol);
   if (telling !== undefined) return telling;
   const fields = Object.entries(command).filter(([name]) => name !== 'kind');

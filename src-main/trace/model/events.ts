@@ -5,6 +5,7 @@
  * Identity: `source/incarnation/seq`, numbered from 1 without gaps per incarnation. Sources are the nodes (`n1`…),
  * `lab` (the supervisor) and `load` (the process that hosts the clients).
  */
+import type { ReasonCode } from '../../consensus/reasons.ts';
 import type { TermRun } from '../../consensus/status.ts';
 import type {
   ChainHash,
@@ -206,6 +207,7 @@ type NodeEvent =
       /** Where it was applied; for a read, the applied index it was served at. */
       readonly index?: LogIndex;
       readonly reason?: string;
+      readonly reasonCode?: ReasonCode;
       /** How a read was served; absent: through the log. */
       readonly read?: ReadMode | 'stale';
     }

@@ -4,6 +4,7 @@
  */
 import type { NodeId, Role, Term } from '../../consensus/replica.ts';
 import type { EventKind } from './events.ts';
+import { releasedReasonForPaxos } from './released-reasons.ts';
 
 export interface ProtocolWords {
   /** What leaderships are numbered by. */
@@ -222,12 +223,7 @@ export const PAXOS_WORDS: ProtocolWords = {
     atIndex: 'at slot',
     lastIndex: 'last slot',
   },
-  reason: (text) =>
-    text
-      .replace(/\b(ballot|below|this is) (\d{3,})\b/g, (_, before: string, ballot: string) => {
-        return `${before} ${ballotText(Number(ballot))}`;
-      })
-      .replace('applied index', 'applied prefix'),
+  reason: (text) => releasedReasonForPaxos(text, ballotText),
 };
 
 /** Every node proposes: a ballot is no office, and before the first one there is none. */

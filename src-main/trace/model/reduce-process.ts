@@ -1,4 +1,5 @@
 /** Folds the life of a node's process into its state: spawned, started on its disk, paused, ended. */
+import type { ComparedLogs } from '../../consensus/reasons.ts';
 import { isVoter } from '../../consensus/members.ts';
 import type { Configuration } from '../../consensus/replica.ts';
 import type { ExitReason, TraceEvent } from './events.ts';
@@ -25,7 +26,7 @@ export function reduceProcess(node: NodeState, event: Extract<TraceEvent, { kind
       node.incarnation = event.of;
       node.pid = event.pid;
       node.port = event.port ?? node.port;
-      node.error = null;
+      setError(node, null);
       enterStatus(node, 'starting', event.atNs);
       break;
     case 'process-ready':
@@ -42,7 +43,7 @@ export function reduceProcess(node: NodeState, event: Extract<TraceEvent, { kind
       node.held = [];
       node.heldBehind = {};
       delete node.ownBallot;
-      node.error = event.error ?? null;
+      setError(node, event.error ?? null);
       enterStatus(node, STATUS_AFTER_EXIT[event.reason], event.atNs);
       break;
     case 'process-paused':
@@ -109,7 +110,7 @@ export function reduceStart(node: NodeState, event: Extract<TraceEvent, { kind: 
   node.held = [];
   node.heldBehind = {};
   delete node.ownBallot;
-  node.error = null;
+  setError(node, null);
 }
 
 /** A node that comes back on another disk than it is known by has forgotten its votes or promises, and only learns. */
@@ -120,4 +121,11 @@ function mayVote(
   const known = configuration.storage[source];
   const isOwnDisk = known === undefined || storageId === undefined || known === storageId;
   return isOwnDisk && isVoter(configuration, source);
+}
+
+/** Sets the node's last error or refusal. `refusedLogs` always belongs to the current `error`. */
+export function setError(node: NodeState, error: string | null, refusedLogs?: ComparedLogs): void {
+  node.error = error;
+  if (refusedLogs !== undefined) node.refusedLogs = refusedLogs;
+  else if (node.refusedLogs !== undefined) delete node.refusedLogs;
 }

@@ -11,7 +11,7 @@ import { reduceHold, reduceRelease } from './held.ts';
 import { reduceBallot } from './reduce-ballot.ts';
 import { reduceLog } from './reduce-log.ts';
 import { reduceConfiguration, reduceLease, reduceSnapshot, reduceTransfer } from './reduce-membership.ts';
-import { enterStatus, reduceProcess, reduceStart } from './reduce-process.ts';
+import { enterStatus, reduceProcess, reduceStart, setError } from './reduce-process.ts';
 import type { ClusterState, NodeState } from './state.ts';
 
 /** The kinds that `reduce` looks at; all others leave the state as it is but for its time. */
@@ -267,7 +267,7 @@ function reduceNode(node: NodeState, event: TraceEvent): void {
       reduceRelease(node, event);
       break;
     case 'refuse':
-      node.error = event.reason;
+      setError(node, event.reason, event.logs);
       break;
     case 'link': {
       if (event.inbound === true) break;

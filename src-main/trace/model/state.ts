@@ -1,4 +1,5 @@
 /** The state of a cluster at a moment, as the reducer folds it from events. Plain JSON: keyframes store it as it is. */
+import type { ComparedLogs } from '../../consensus/reasons.ts';
 import type {
   ChainHash,
   Configuration,
@@ -123,6 +124,8 @@ export interface NodeState {
   heldBehind: Record<NodeId, number>;
   /** Why it failed or was refused last, in words. */
   error: string | null;
+  /** Set while `error` is about a vote that this node refused because the candidate's log was behind. */
+  refusedLogs?: ComparedLogs;
   /** The recording comes from elsewhere and does not tell what was applied; absent: it does. */
   appliedUntold?: true;
   /** Nor how its log grows and what of it is committed: those fields say nothing, show what `toldIndex` gives. */

@@ -41,13 +41,13 @@ function splitsOf(points: readonly PointOutcome[]): string {
   const shares = points.map(({ rates }) => rates['splitVoteRate']);
   const [slow, quick] = shares;
   if (slow === undefined || quick === undefined) return '';
-  const [first, ...others] = points.map(
+  const parts = points.map(
     (point, at) =>
-      `${Number(((shares[at] ?? 0) * 100).toFixed(1))} % of the trials with ${pointTitle(point)}`,
+      `${Number(((shares[at] ?? 0) * 100).toFixed(1))} %${at === 0 ? ' of the trials' : ''} with ${pointTitle(point)}`,
   );
   const why =
     slow > quick + SPLITS_MORE
       ? ' Nodes that time out together share the votes, and it takes another term.'
       : '';
-  return `Votes were split in ${[first, ...others.map((one) => one.replace(' of the trials', ''))].join(', in ')}.${why}`;
+  return `Votes were split in ${parts.join(', in ')}.${why}`;
 }

@@ -48,7 +48,7 @@ const why = computed(() => {
   const value = row.value?.value;
   if (!row.value || !value) return null;
   const reason = run.words.reason(value.reason);
-  return value.from === row.value.proposer && reason.startsWith('its own')
+  return value.isOwn
     ? `It proposed ${value.command ?? 'a value'}, ${reason}.`
     : `It had to propose ${value.command ?? 'a value'}, ${reason}: that one may have been chosen already.`;
 });

@@ -13,6 +13,7 @@ const selection = useSelectionStore();
 interface Row {
   name: string;
   nodes: readonly string[];
+  areLearners?: true;
   /** Why they stand apart, where the name does not say it. */
   note?: string;
 }
@@ -25,8 +26,8 @@ const rows = computed<Row[]>(() => {
         { name: 'new voters', nodes: voters },
       ]
     : [{ name: run.words.voters, nodes: voters }];
-  if (learners.length > 0) list.push({ name: 'learners', nodes: learners });
-  if (learnersNext.length > 0) list.push({ name: 'learners next', nodes: learnersNext });
+  if (learners.length > 0) list.push({ name: 'learners', nodes: learners, areLearners: true });
+  if (learnersNext.length > 0) list.push({ name: 'learners next', nodes: learnersNext, areLearners: true });
   return list;
 });
 const joint = computed(() => props.inForce.configuration.outgoing.length > 0);
@@ -42,7 +43,7 @@ const joint = computed(() => props.inForce.configuration.outgoing.length > 0);
           :key="node"
           type="button"
           class="mono cursor-pointer rounded border px-1.5 hover:bg-s2"
-          :class="row.name.startsWith('learner') ? 'border-dotted border-learner' : 'border-line'"
+          :class="row.areLearners ? 'border-dotted border-learner' : 'border-line'"
           @click="selection.select('node', node)"
         >
           {{ node }}

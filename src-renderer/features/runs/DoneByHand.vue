@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
+import { describeCommand } from '../../../src-main/api/index.ts';
 import { useAsked } from '../../stores/asked.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
@@ -23,13 +24,13 @@ const { answer, error } = useAsked(
   () => run.snapshot?.notable.at(-1)?.id,
 );
 const rows = computed(() =>
-  (answer.value?.events ?? []).flatMap(({ id, event, text }) =>
+  (answer.value?.events ?? []).flatMap(({ id, event }) =>
     event.kind === 'operator'
       ? [
           {
             id,
             atNs: event.atNs,
-            words: text.replace(/^\S+ asks: /, '').replace(/ – refused: .*$/s, ''),
+            words: describeCommand(event.command, run.words),
             refused: event.refused ?? null,
           },
         ]

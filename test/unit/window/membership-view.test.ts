@@ -152,7 +152,8 @@ describe('a node', () => {
   });
 
   it('says whose log is which where it refused a vote', () => {
-    const facts = new Map(nodeFacts(node('n2', { error: 'log 11@3 behind 9@6' }), 0, false));
+    const refusedLogs = { candidate: { index: 11, term: 3 }, voter: { index: 9, term: 6 } };
+    const facts = new Map(nodeFacts(node('n2', { error: 'any text', refusedLogs }), 0, false));
     expect(facts.get('refused a vote')).toBe(
       "the candidate's log ended with entry 11 of term 3, its own with entry 9 of term 6",
     );

@@ -28,7 +28,7 @@ describe('a message in words', () => {
     });
     const why = explainMessage(requestVote(), [vote]);
     expect(why.title).toBe('Why it was granted');
-    expect(why.text).toContain("the candidate's log 1353@3 is not behind 1352@3");
+    expect(why.text).toContain('at least as up to date as its own (log 1353@3 not behind 1352@3)');
     expect(why.sections).toEqual(['5.2', '5.4.1']);
   });
 

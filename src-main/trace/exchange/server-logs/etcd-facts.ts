@@ -151,6 +151,10 @@ function castOf([
     : verb === 'ignored'
       ? 'loyal to its leader'
       : `already voted for {${idOf(vote)}}`;
+  const behind = {
+    candidate: { index: Number(index), term: Number(logTerm) },
+    voter: { index: Number(ownIndex), term: Number(ownTerm) },
+  };
   return {
     kind: 'cast',
     pre: type === IS_PRE,
@@ -158,6 +162,7 @@ function castOf([
     term: countOf(term),
     granted,
     reason: granted ? `${theirs} not behind ${ours}` : refusal,
+    ...(isBehind && !granted ? { behind } : undefined),
   };
 }
 

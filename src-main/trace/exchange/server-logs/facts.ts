@@ -2,6 +2,7 @@
  * What one line of a server's log tells of consensus, in the lab's words. Members stand as the line names them: an id, an address or a name.
  * Pure types: whoever reads logs of a live member takes the same.
  */
+import type { ComparedLogs } from '../../../consensus/reasons.ts';
 import type { LogIndex, Role, Term } from '../../../consensus/replica.ts';
 import type { Complaint } from '../../model/events.ts';
 
@@ -75,6 +76,8 @@ export type Fact =
       readonly term: Term | undefined;
       readonly granted: boolean;
       readonly reason: string;
+      /** Set if the vote was refused because the candidate's log is behind. */
+      readonly behind?: ComparedLogs;
     }
   /** This member, a candidate, has an answer; its own vote too. */
   | {

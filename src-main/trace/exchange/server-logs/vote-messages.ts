@@ -7,7 +7,7 @@ import type { ServerNode } from './server-node.ts';
 import type { Recording } from './server-run.ts';
 
 type Ask = Extract<Fact, { kind: 'ask' }>;
-type Cast = Pick<Extract<Fact, { kind: 'cast' }>, 'pre' | 'term' | 'granted' | 'reason'>;
+type Cast = Pick<Extract<Fact, { kind: 'cast' }>, 'pre' | 'term' | 'granted' | 'reason' | 'behind'>;
 type Answer = Pick<Extract<Fact, { kind: 'answer' }>, 'term' | 'pre' | 'granted'>;
 
 /** Messages under way; older ones are taken for lost. */
@@ -43,7 +43,7 @@ export class VoteMessages {
   }
 
   /** The request came in, and the answer leaves. */
-  cast(voter: ServerNode, candidate: NodeId, { pre, term, granted, reason }: Cast, via: Via): void {
+  cast(voter: ServerNode, candidate: NodeId, { pre, term, granted, reason, behind }: Cast, via: Via): void {
     const type = pre ? 'PreVote' : 'RequestVote';
     const asked = this.#askedIn(type, candidate, voter.id, term);
     if (asked === undefined) return;
@@ -51,8 +51,13 @@ export class VoteMessages {
     if (granted && !pre)
       for (const event of voter.vote(candidate, asked, reason, via))
         this.#to.record(voter.id, event, request);
+    const code = behind && ({ reasonCode: 'log-behind', logs: behind } as const);
     if (!granted)
-      this.#to.record(voter.id, { kind: 'refuse', what: type, peer: candidate, reason, via }, request);
+      this.#to.record(
+        voter.id,
+        { kind: 'refuse', what: type, peer: candidate, reason, ...code, via },
+        request,
+      );
     if (!this.#counted.has(answerOf(voter.id, candidate, pre ? asked - 1 : asked, pre))) return;
     const body = granted ? { granted } : { granted, reason };
     this.#send(voter.id, candidate, `${type}Reply`, asked, body, 'derived', request);

@@ -4,12 +4,14 @@ import { isLinkFault } from './fault.ts';
 
 /** `loss of 10 % on n1>n2`: without capital and full stop. */
 export function describeFault(fault: Fault): string {
-  if (!isLinkFault(fault)) return `${nodeWords(fault)} on ${fault.node}`;
+  if (!isLinkFault(fault)) return phrase`${nodeWords(fault)} on ${fault.node}`;
   const { links } = fault;
-  const shown = links.length > 4 ? `${links.length} links` : links.join(', ');
+  const shown = links.length > 4 ? `${links.length} links` : links.map(field).join(', ');
   const only =
-    'messages' in fault && fault.messages !== undefined ? ` of ${fault.messages.join(' and ')}` : '';
-  return `${linkWords(fault)}${only} on ${shown}`;
+    'messages' in fault && fault.messages !== undefined
+      ? ` of ${fault.messages.map(field).join(' and ')}`
+      : '';
+  return phrase`${linkWords(fault)}${only} on ${shown}`;
 }
 
 /**
@@ -18,10 +20,9 @@ export function describeFault(fault: Fault): string {
  */
 export function describeRecorded(fault: unknown): string | undefined {
   try {
-    const words = describeFault(fault as Fault);
-    // What is missing, or of another form, leaves its mark.
-    return /undefined|NaN|\[object/.test(words) ? undefined : words;
+    return describeFault(fault as Fault);
   } catch {
+    // A field is missing or has the wrong type.
     return undefined;
   }
 }
@@ -30,78 +31,89 @@ export function describeRecorded(fault: unknown): string | undefined {
 export function describeDistribution(distribution: Distribution): string {
   switch (distribution.kind) {
     case 'fixed':
-      return `${distribution.ms} ms`;
+      return phrase`${distribution.ms} ms`;
     case 'uniform':
-      return `${distribution.minMs} to ${distribution.maxMs} ms`;
+      return phrase`${distribution.minMs} to ${distribution.maxMs} ms`;
     case 'normal':
-      return `${distribution.meanMs} ms, give or take ${distribution.deviationMs} ms`;
+      return phrase`${distribution.meanMs} ms, give or take ${distribution.deviationMs} ms`;
     case 'pareto':
-      return `${distribution.minMs} ms or more, with a tail of shape ${distribution.shape}`;
+      return phrase`${distribution.minMs} ms or more, with a tail of shape ${distribution.shape}`;
     case 'wan':
-      return `as between ${distribution.from} and ${distribution.to}`;
+      return phrase`as between ${distribution.from} and ${distribution.to}`;
   }
 }
 
 function linkWords(fault: Extract<Fault, { links: unknown }>): string {
   switch (fault.type) {
     case 'partition':
-      return fault.shape === undefined ? 'partition' : `partition (${fault.shape})`;
+      return fault.shape === undefined ? 'partition' : phrase`partition (${fault.shape})`;
     case 'delay':
-      return `delay of ${describeDistribution(fault.delay)}`;
+      return phrase`delay of ${describeDistribution(fault.delay)}`;
     case 'loss':
-      return `loss of ${percent(fault.share)}`;
+      return phrase`loss of ${percent(fault.share)}`;
     case 'duplicate':
-      return `duplication of ${percent(fault.share)}`;
+      return phrase`duplication of ${percent(fault.share)}`;
     case 'reorder':
-      return `reordering of ${percent(fault.share)} by ${fault.byMs} ms`;
+      return phrase`reordering of ${percent(fault.share)} by ${fault.byMs} ms`;
     case 'rate':
-      return `rate limit of ${fault.bytesPerSecond} bytes a second`;
+      return phrase`rate limit of ${fault.bytesPerSecond} bytes a second`;
     case 'clog':
       return 'clog';
     case 'replay':
-      return `replay of ${percent(fault.share)} after ${fault.afterMs} ms`;
+      return phrase`replay of ${percent(fault.share)} after ${fault.afterMs} ms`;
     case 'hold':
       return 'hold';
     case 'corrupt':
-      return `corruption of ${percent(fault.share)} of the frames`;
+      return phrase`corruption of ${percent(fault.share)} of the frames`;
     case 'reset':
-      return `reset every ${fault.everyMs} ms`;
+      return phrase`reset every ${fault.everyMs} ms`;
     case 'half-open':
       return 'half-open connection';
     case 'slice':
-      return `slices of ${fault.bytes} bytes, ${fault.gapMs} ms apart,`;
+      return phrase`slices of ${fault.bytes} bytes, ${fault.gapMs} ms apart,`;
     case 'slow-close':
-      return `close noticed ${fault.ms} ms late`;
+      return phrase`close noticed ${fault.ms} ms late`;
   }
 }
 
 function nodeWords(fault: Exclude<Fault, { links: unknown }>): string {
   switch (fault.type) {
     case 'kill':
-      return fault.point === undefined ? 'kill' : `kill at ${fault.point}${times(fault.nth)}`;
+      return fault.point === undefined ? 'kill' : phrase`kill at ${fault.point}${times(fault.nth)}`;
     case 'cpu-stall':
-      return `processor stall of ${fault.busyMs} ms every ${fault.everyMs} ms`;
+      return phrase`processor stall of ${fault.busyMs} ms every ${fault.everyMs} ms`;
     case 'clock-step':
-      return `clock step of ${fault.byMs} ms`;
+      return phrase`clock step of ${fault.byMs} ms`;
     case 'clock-drift':
-      return `clock at ${fault.rate} times real time`;
+      return phrase`clock at ${fault.rate} times real time`;
     case 'clock-strobe':
-      return `clock strobe of ${fault.byMs} ms every ${fault.everyMs} ms`;
+      return phrase`clock strobe of ${fault.byMs} ms every ${fault.everyMs} ms`;
     case 'slow-disk':
-      return `disk writes slowed by ${describeDistribution(fault.write)}`;
+      return phrase`disk writes slowed by ${describeDistribution(fault.write)}`;
     case 'failing-sync':
-      return `failing sync${times(fault.nth)}`;
+      return phrase`failing sync${times(fault.nth)}`;
     case 'full-disk':
-      return `disk with ${fault.bytesLeft} bytes left`;
+      return phrase`disk with ${fault.bytesLeft} bytes left`;
     default:
       return fault.type.replaceAll('-', ' ');
   }
 }
 
 function times(nth: number | undefined): string {
-  return nth === undefined || nth === 1 ? '' : ` (time ${nth})`;
+  return nth === undefined || nth === 1 ? '' : phrase` (time ${nth})`;
 }
 
 function percent(share: number): string {
-  return `${Number((share * 100).toPrecision(3))} %`;
+  return phrase`${Number((share * 100).toPrecision(3))} %`;
+}
+
+/** A template literal that checks its values with {@link field}. */
+function phrase(parts: TemplateStringsArray, ...values: readonly unknown[]): string {
+  return String.raw({ raw: parts }, ...values.map(field));
+}
+
+/** @throws TypeError unless the value is a string or a finite number */
+function field(value: unknown): string {
+  if (typeof value === 'string' || Number.isFinite(value)) return String(value);
+  throw new TypeError('A field of the fault is missing or has the wrong type.');
 }

@@ -1,0 +1,38 @@
+/** How an exercise file names the first event that a planted bug causes. */
+import { z } from 'zod';
+import { EVENT_FORMS } from '../trace/exchange/event-forms.ts';
+import type { Form } from '../trace/exchange/form.ts';
+import { STATE_KINDS } from '../trace/model/reducer.ts';
+
+const KINDS = [...STATE_KINDS].sort();
+/** Fields with text for people, which may be reworded. */
+const TEXT_FIELDS: readonly string[] = ['reason', 'error', 'refused'];
+
+const eventPattern = z
+  .strictObject({
+    node: z
+      .string()
+      .regex(/^(n[1-9]|load|lab)$/, 'a node such as n2, or load for an event of a client')
+      .describe('the node that recorded the event'),
+    event: z.enum(KINDS, `a kind of event: ${KINDS.join(', ')}`).describe('the kind of the event'),
+    where: z
+      .record(z.string(), z.union([z.string(), z.number(), z.boolean(), z.null()]))
+      .optional()
+      .describe('values that fields of the event must have'),
+  })
+  .superRefine(({ event, where = {} }, context) => {
+    const forms: Readonly<Record<string, Form>> = EVENT_FORMS[event];
+    const names = Object.keys(forms).filter((name) => !TEXT_FIELDS.includes(name));
+    for (const [name, value] of Object.entries(where)) {
+      const flaw = names.includes(name)
+        ? forms[name]?.flaw(value)
+        : `cannot be matched in a ${event} event; use ${names.join(', ')}`;
+      if (flaw !== undefined)
+        context.addIssue({ code: 'custom', path: ['where', name], message: `${name} ${flaw}` });
+    }
+  });
+
+export type EventPattern = z.infer<typeof eventPattern>;
+
+/** A pattern, or in older files a phrase (see `released-sentences.ts`). */
+export const culpritForm = z.union([eventPattern, z.string().trim().min(1).max(400)]);

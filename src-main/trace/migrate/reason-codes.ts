@@ -1,0 +1,45 @@
+/** Adds reason codes to a trace that was recorded before reasons had codes. */
+import type { EventPayload } from '../model/events.ts';
+import { CODED_KINDS, releasedReasonFacts, withReasonCode } from '../model/released-reasons.ts';
+import type { SqliteDatabase } from '../sqlite.ts';
+
+/** Damaged rows are left as they are, for the reader to report. */
+export function addReasonCodes(database: SqliteDatabase): void {
+  database.function('coded_body', codedBody);
+  database.function('coded_state', codedState);
+  const kinds = CODED_KINDS.map((kind) => `'${kind}'`).join(', ');
+  database.exec(`UPDATE event SET body = coded_body(body, source)
+    WHERE kind IN (${kinds}) AND instr(body, '"reason"') > 0 AND coded_body(body, source) IS NOT NULL`);
+  database.exec('UPDATE keyframe SET state = coded_state(state) WHERE coded_state(state) IS NOT NULL');
+}
+
+/** Returns null if there is nothing to add. */
+function codedBody(body: unknown, source: unknown): string | null {
+  const payload = parseRecord(body) as EventPayload | undefined;
+  const coded = payload && withReasonCode(payload, String(source));
+  return coded === payload ? null : JSON.stringify(coded);
+}
+
+/** A keyframe holds each node's last refusal. Returns null if there is nothing to add. */
+function codedState(json: unknown): string | null {
+  const state: { readonly nodes?: unknown } | undefined = parseRecord(json);
+  const nodes = (Array.isArray(state?.nodes) ? state.nodes : []) as (Record<string, unknown> | null)[];
+  let isChanged = false;
+  for (const node of nodes) {
+    if (typeof node?.['error'] !== 'string') continue;
+    const logs = releasedReasonFacts('refuse', String(node['id']), node['error'])?.logs;
+    if (logs === undefined) continue;
+    node['refusedLogs'] = logs;
+    isChanged = true;
+  }
+  return isChanged ? JSON.stringify(state) : null;
+}
+
+function parseRecord(json: unknown): object | undefined {
+  try {
+    const value: unknown = JSON.parse(String(json));
+    return typeof value === 'object' && value !== null ? value : undefined;
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,65 @@
+/**
+ * The reason texts that the lab wrote before reasons had codes (trace version 5 and earlier). This is the only place that reads such a text.
+ * The patterns describe stored files, so they must not change when the lab's texts are reworded.
+ */
+import type { ReasonFacts } from '../../consensus/reasons.ts';
+import type { EventKind, EventPayload } from './events.ts';
+
+const ELECTION_TIMEOUT = /^election timeout \d+ ms$/;
+const LOG_BEHIND = /^log (\d+)@(\d+) behind (\d+)@(\d+)$/;
+const OTHER_LEADER = /^(n\d+) leads (?:term|ballot) \d+$/;
+const OWN_VALUE = /^its own: nobody of [\w, ]+ has accepted any$/;
+const CAS_MISMATCH = /^(?=.* holds ).*(?:nothing|"), not (?:nothing|")/s;
+const BALLOT_NUMBER = /\b(ballot|below|this is) (\d{3,})\b/g;
+
+/** The kinds of events for which {@link releasedReasonFacts} can return a code. */
+export const CODED_KINDS: readonly EventKind[] = ['role', 'refuse', 'answer', 'ballot'];
+
+/**
+ * Returns the code for a released reason text, or undefined if the text has none.
+ *
+ * @param source the node that recorded the event
+ */
+export function releasedReasonFacts(kind: string, source: string, reason: string): ReasonFacts | undefined {
+  switch (kind) {
+    case 'role':
+      return ELECTION_TIMEOUT.test(reason) ? { reasonCode: 'election-timeout' } : undefined;
+    case 'refuse':
+      return logBehind(reason);
+    case 'answer': {
+      const leader = OTHER_LEADER.exec(reason)?.[1];
+      return leader === undefined || leader === source ? undefined : { reasonCode: 'other-leader' };
+    }
+    case 'ballot':
+      return OWN_VALUE.test(reason) ? { reasonCode: 'own-value' } : undefined;
+    default:
+      return undefined;
+  }
+}
+
+function logBehind(reason: string): ReasonFacts | undefined {
+  const found = LOG_BEHIND.exec(reason);
+  if (found === null) return undefined;
+  const [, index = 0, term = 0, ownIndex = 0, ownTerm = 0] = found.map(Number);
+  const logs = { candidate: { index, term }, voter: { index: ownIndex, term: ownTerm } };
+  return { reasonCode: 'log-behind', logs };
+}
+
+/** Adds the reason code to a stored event that has only the text. Returns the same object if there is nothing to add. */
+export function withReasonCode(payload: EventPayload, source: string): EventPayload {
+  if (!('reason' in payload) || typeof payload.reason !== 'string' || 'reasonCode' in payload) return payload;
+  const facts = releasedReasonFacts(payload.kind, source, payload.reason);
+  return facts === undefined ? payload : ({ ...payload, ...facts } as EventPayload);
+}
+
+/** Whether the error is `k holds "1", not "2"`, which early exports of histories gave for a compare-and-set that found another value. */
+export function isReleasedCasMismatch(error: string): boolean {
+  return CAS_MISMATCH.test(error);
+}
+
+/** Shows a released reason in the terms of Paxos: such texts hold ballots as raw numbers (502 for `5.n2`). */
+export function releasedReasonForPaxos(reason: string, ballotText: (ballot: number) => string): string {
+  return reason
+    .replace(BALLOT_NUMBER, (_, before: string, ballot: string) => `${before} ${ballotText(Number(ballot))}`)
+    .replace('applied index', 'applied prefix');
+}
