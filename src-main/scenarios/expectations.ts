@@ -6,6 +6,7 @@ import type { BallotCount } from '../trace/model/ballots.ts';
 import type { FaultId, Nanoseconds } from '../trace/model/events.ts';
 import { shortSizeText } from '../trace/model/amounts.ts';
 import type { ElectionRow, FaultRow, LeaderlessRow } from '../trace/model/rows.ts';
+import { expectedWrites, type ExpectedWrites } from './expected-writes.ts';
 import type { Bounds, Expectation } from './language/expectation.ts';
 import type { MetExpectation } from './performing/met.ts';
 
@@ -36,14 +37,14 @@ interface Stretch {
 }
 
 /** Whether judging it takes the moments at which writes were acknowledged. */
-export function looksAtTimes({ writesStop, writesGoOn }: Expectation): boolean {
-  return (writesStop?.during ?? writesGoOn?.during) !== undefined;
+export function looksAtTimes(expectation: Expectation): boolean {
+  return expectedWrites(expectation)?.during !== undefined;
 }
 
 export function meet(expectation: Expectation, outcome: Outcome): MetExpectation {
   const { newLeaderWithin, logCompacted, finding, noFinding, gaps, memoryUnder } = expectation;
   const { leaderChanges, termsWithoutLeader, ballotsOutbid } = expectation;
-  const { writesStop, writesGoOn, noLeaderChange } = expectation;
+  const { noLeaderChange } = expectation;
   const { audit, findings, doubts } = outcome;
   if (newLeaderWithin !== undefined) return meetNewLeader(newLeaderWithin, outcome.elections);
   if (logCompacted !== undefined) return meetCompacted(audit);
@@ -68,10 +69,8 @@ export function meet(expectation: Expectation, outcome: Outcome): MetExpectation
     const count = outcome.ballots.reduce((sum, { outbid }) => sum + outbid, 0);
     return within('ballots outbid', count, ballotsOutbid);
   }
-  if (writesStop?.during !== undefined)
-    return meetWritesStop(writesStop.during, writesStop['after'], outcome);
-  if (writesGoOn?.during !== undefined)
-    return meetWritesGoOn(writesGoOn.during, writesGoOn['atLeast'], outcome);
+  const writes = expectedWrites(expectation);
+  if (writes?.during !== undefined) return meetWrites(writes, writes.during, outcome);
   if (noLeaderChange?.during !== undefined)
     return meetLeaderChanges({ atMost: 0, during: noLeaderChange.during }, outcome);
   const { lost } = outcome;
@@ -126,32 +125,14 @@ function meetTerms(bounds: Bounds, { audit, elections }: Outcome): MetExpectatio
   );
 }
 
-const UNDER_WAY_MS = 500;
-
-function meetWritesStop(during: string, after: unknown, outcome: Outcome): MetExpectation {
-  const settleNs = (typeof after === 'number' ? after : UNDER_WAY_MS) * 1e6;
-  const stretches = stretchesOf(during, outcome).map(({ fromNs, toNs }) => ({
-    fromNs: fromNs + settleNs,
+function meetWrites(writes: ExpectedWrites, during: string, outcome: Outcome): MetExpectation {
+  const counted = stretchesOf(during, outcome).map(({ fromNs, toNs }) => ({
+    fromNs: fromNs + writes.graceMs * 1e6,
     toNs,
   }));
-  const count = outcome.audit.acknowledgedNs.filter((atNs) => isIn(stretches, atNs)).length;
-  const lasted = stretches.some(({ fromNs, toNs }) => toNs > fromNs);
-  return {
-    text: `no write is acknowledged during ${during}`,
-    met: lasted && count === 0,
-    measured: lasted ? `${count} acknowledged` : 'it was over at once',
-  };
-}
-
-function meetWritesGoOn(during: string, atLeast: unknown, outcome: Outcome): MetExpectation {
-  const wanted = typeof atLeast === 'number' ? atLeast : 1;
-  const stretches = stretchesOf(during, outcome);
-  const count = outcome.audit.acknowledgedNs.filter((atNs) => isIn(stretches, atNs)).length;
-  return {
-    text: `at least ${wanted} writes are acknowledged during ${during}`,
-    met: count >= wanted,
-    measured: `${count} acknowledged`,
-  };
+  if (writes.mustStop && !counted.some(({ fromNs, toNs }) => toNs > fromNs))
+    return { text: writes.text, met: false, measured: 'it was over at once' };
+  return writes.meet(outcome.audit.acknowledgedNs.filter((atNs) => isIn(counted, atNs)).length);
 }
 
 function within(

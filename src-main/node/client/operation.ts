@@ -135,6 +135,7 @@ export function completePayload({ id, call, attempts }: Operation, completion: C
     ...(call.call === 'put' || outcome === 'unknown' ? undefined : { value }),
     ...(index === null ? undefined : { index }),
     ...(read === 'log' ? undefined : { read }),
+    ...(call.call === 'get' && outcome === 'ok' ? { isRead: true as const } : undefined),
     ...(node === null ? undefined : { node }),
     attempts,
     ...(error === null ? undefined : { error }),

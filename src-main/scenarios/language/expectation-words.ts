@@ -19,11 +19,11 @@ export const EXPECTATION_WORDS: Readonly<Record<Exclude<keyof Expectation, 'unde
   },
   writesStop: {
     examples: ['writesStop: 2s', 'writesStop: { during: cut, after: 1s }'],
-    says: 'for so long nothing is acknowledged. What was under way gets half a second, or `after`',
+    says: 'no write is acknowledged; reads do not count. Writes in flight get half a second to finish, or `after`',
   },
   writesGoOn: {
     examples: ['writesGoOn: { for: 2s, atLeast: 20 }', 'writesGoOn: { during: cut, atLeast: 20 }'],
-    says: 'so many operations are acknowledged',
+    says: 'at least `atLeast` writes are acknowledged (1 by default); reads do not count',
   },
   that: { examples: ['that: n2 is leader'], says: 'the condition comes about' },
   log: { examples: ['log: { node: n2, terms: [1, 1, 4] }'], says: 'the node’s entries are of these terms' },

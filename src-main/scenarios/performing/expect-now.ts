@@ -4,6 +4,7 @@ import type { NodeId, Term } from '../../consensus/replica.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import { describeMembers } from '../../trace/model/members.ts';
 import type { NodeState } from '../../trace/model/state.ts';
+import { expectedWrites, IN_FLIGHT_MS, type ExpectedWrites } from '../expected-writes.ts';
 import type { Expectation } from '../language/expectation.ts';
 import type { Cast } from './cast.ts';
 import { committedConfiguration } from '../../control/committed.ts';
@@ -15,15 +16,14 @@ import { pause } from '../../control/stage.ts';
 
 /** For what may be about to come about, and is not bounded by its expectation. */
 const SOON_MS = 10_000;
-/** What was under way when a stretch without writes begins gets so long to end. */
-const UNDER_WAY_MS = 500;
 /** A recording that lags further behind the run than this is not waited for. */
 const BEHIND_MS_MAX = 60_000;
 
 /** What came to pass while a stretch lasted, all of it recorded. */
 interface Stretch {
   readonly untilNs: Nanoseconds;
-  readonly acknowledged: number;
+  /** Acknowledged writes. */
+  readonly writes: number;
 }
 
 export class ExpectNow {
@@ -48,13 +48,13 @@ export class ExpectNow {
   }
 
   async meet(expectation: Expectation, withinMs: number | undefined): Promise<MetExpectation> {
-    const { leader, leaderWithin, noLeader, writesStop, writesGoOn, logsIdentical, log } = expectation;
+    const { leader, leaderWithin, noLeader, logsIdentical, log } = expectation;
     const { commitWithin, noLeaderChange, nodeDown, that, configuration } = expectation;
     if (leader !== undefined) return this.#leader(leader, withinMs ?? SOON_MS);
     if (leaderWithin !== undefined) return this.#leaderWithin(leaderWithin);
     if (noLeader !== undefined) return this.#noLeader(noLeader.for, noLeader.among);
-    if (writesStop?.for !== undefined) return this.#writesStop(writesStop.for, writesStop['after']);
-    if (writesGoOn?.for !== undefined) return this.#writesGoOn(writesGoOn.for, writesGoOn['atLeast']);
+    const writes = expectedWrites(expectation);
+    if (writes?.forMs !== undefined) return this.#writes(writes, writes.forMs);
     if (logsIdentical !== undefined) return this.#logsIdentical(withinMs ?? SOON_MS);
     if (log !== undefined) return this.#log(log.node, log.terms, withinMs ?? SOON_MS);
     if (commitWithin !== undefined) return this.#commitWithin(commitWithin);
@@ -104,20 +104,10 @@ export class ExpectNow {
     return { text, met: found === undefined, measured: found === undefined ? whom : `${found} led` };
   }
 
-  async #writesStop(forMs: number, afterMs: unknown): Promise<MetExpectation> {
-    const text = `no operation is acknowledged for ${forMs} ms`;
-    await this.#pause(typeof afterMs === 'number' ? afterMs : UNDER_WAY_MS);
-    const seen = await this.#stretch(forMs, text);
-    if (seen === undefined) return notRecorded(text);
-    return { text, met: seen.acknowledged === 0, measured: `${seen.acknowledged} acknowledged` };
-  }
-
-  async #writesGoOn(forMs: number, atLeast: unknown): Promise<MetExpectation> {
-    const wanted = typeof atLeast === 'number' ? atLeast : 1;
-    const text = `at least ${wanted} operations are acknowledged in ${forMs} ms`;
-    const seen = await this.#stretch(forMs, text);
-    if (seen === undefined) return notRecorded(text);
-    return { text, met: seen.acknowledged >= wanted, measured: `${seen.acknowledged} acknowledged` };
+  async #writes(writes: ExpectedWrites, forMs: number): Promise<MetExpectation> {
+    if (writes.mustStop) await this.#pause(writes.graceMs);
+    const seen = await this.#stretch(forMs, writes.text);
+    return seen === undefined ? notRecorded(writes.text) : writes.meet(seen.writes);
   }
 
   /** Compares all members that run. */
@@ -160,7 +150,7 @@ export class ExpectNow {
   async #commitWithin(withinMs: number): Promise<MetExpectation> {
     const text = `a commit within ${withinMs} ms`;
     const begunNs = this.#cluster.nowNs;
-    const fromNs = begunNs + UNDER_WAY_MS * 1e6;
+    const fromNs = begunNs + IN_FLIGHT_MS * 1e6;
     const endNs = begunNs + withinMs * 1e6;
     let before: { readonly acknowledged: number; readonly commit: number } | undefined;
     const seen = await this.#shown(withinMs, text, ({ atNs, state }) => {
@@ -246,7 +236,7 @@ export class ExpectNow {
     // Timers may fire a little early.
     const untilNs = Math.min(endNs, this.#cluster.nowNs);
     const ended = await this.#recorded(untilNs, text);
-    return ended && { untilNs, acknowledged: ended.acknowledged - begun.acknowledged };
+    return ended && { untilNs, writes: ended.writes - begun.writes };
   }
 
   /**
@@ -283,8 +273,11 @@ export class ExpectNow {
   async #recorded(
     fromNs: Nanoseconds,
     text: string,
-  ): Promise<{ readonly atNs: Nanoseconds; readonly acknowledged: number } | undefined> {
-    const figures = ({ atNs, state }: Seen) => ({ atNs, acknowledged: state.operations.acknowledged });
+  ): Promise<{ readonly atNs: Nanoseconds; readonly writes: number } | undefined> {
+    const figures = ({ atNs, state }: Seen) => ({
+      atNs,
+      writes: state.operations.acknowledged - (state.acknowledgedReads ?? 0),
+    });
     const seen = await this.#later(text, (shown) => (shown.atNs >= fromNs ? figures(shown) : undefined));
     const { latest } = this.#live;
     return seen ?? (this.#isEnding() && latest !== undefined ? figures(latest) : undefined);

@@ -196,6 +196,7 @@ export const EVENT_FORMS: { readonly [Kind in EventKind]: FieldsOf<Kind> } = {
     value: optional(orNull(secret)),
     index: optional(count),
     read,
+    isRead: optional(flag),
     node: optional(source),
     attempts: count,
     error: optional(failure),

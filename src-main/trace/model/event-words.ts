@@ -120,7 +120,7 @@ export const EVENT_WORDS: Readonly<Record<EventKind, EventWords>> = {
   },
   complete: {
     by: 'load',
-    says: '`written`: of a history, the value with which the call ended; `isUnequal`: a compare-and-set found another value',
+    says: '`isRead`: marks an acknowledged `get` of the lab’s own clients; `written`: of a history, the value with which the call ended; `isUnequal`: a compare-and-set found another value',
   },
   gap: { by: 'recorder', says: 'events that could not be read' },
   forgotten: { by: 'recorder', says: 'a stretch of which only the course is kept, see below' },

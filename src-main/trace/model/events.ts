@@ -261,6 +261,8 @@ type OperationEvent =
       readonly index?: LogIndex;
       /** How a read was served; absent: through the log. */
       readonly read?: ReadMode | 'stale';
+      /** Marks an acknowledged `get` of the lab's own clients. Absent in trace version 5 and earlier. */
+      readonly isRead?: true;
       readonly node?: NodeId;
       readonly attempts: number;
       readonly error?: string;

@@ -106,6 +106,7 @@ export function reduce(state: ClusterState, event: TraceEvent): ClusterState {
       if (event.outcome === 'ok') state.operations.acknowledged++;
       else if (event.outcome === 'fail') state.operations.failed++;
       else state.operations.unknown++;
+      if (event.isRead === true) state.acknowledgedReads = (state.acknowledgedReads ?? 0) + 1;
       break;
     case 'operator':
       reduceOperator(state, event);

@@ -165,6 +165,8 @@ export interface ClusterState {
   nodes: NodeState[];
   faults: ActiveFault[];
   operations: { invoked: number; acknowledged: number; failed: number; unknown: number };
+  /** How many of the acknowledged operations were marked `isRead`; absent while there is none. */
+  acknowledgedReads?: number;
   /** How many clients the workload has now. */
   clients: number;
   /** Operations that are due a second; absent where clients call without a pause, and in keyframes of earlier versions. */

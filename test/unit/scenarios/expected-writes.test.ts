@@ -1,0 +1,49 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { readCourse } from '../../../src-main/node/audit/course.ts';
+import { beginningOf } from '../../../src-main/scenarios/beginning.ts';
+import { meet, type Outcome } from '../../../src-main/scenarios/expectations.ts';
+import { runHeader } from '../../../src-main/scenarios/header.ts';
+import { recordSimulated } from '../../../src-main/scenarios/run-simulated.ts';
+import { readKeptScenario } from '../../../src-main/scenarios/scenario.ts';
+import { openTrace } from '../../../src-main/trace/reader/open.ts';
+
+/** Whether writesGoOn and writesStop are met with `for`, and then with `during`. */
+async function verdicts(readRatio: number): Promise<boolean[]> {
+  const scenario = readKeptScenario(
+    'writes.yaml',
+    `format: quorum-lab/scenario
+version: 1
+title: Writes
+cluster: { nodes: 3, profile: raft-paper }
+workload: { clients: 1, perSecond: 100, readRatio: ${readRatio} }
+steps:
+  - { pause: follower, as: paused }
+  - expect: [{ writesGoOn: { for: 300ms, atLeast: 5 } }, { writesStop: { for: 300ms, after: 1ms } }]
+  - heal: paused
+  - end: run
+expect: [{ writesGoOn: { during: paused, atLeast: 5 } }, { writesStop: { during: paused, after: 1ms } }]`,
+  );
+  const folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-test-'));
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const { protocol, options } = beginningOf(scenario);
+  const header = runHeader({ title: 'Writes', protocol, profile: 'raft-paper', options, nodes: 3, seed: 1 });
+  const traceFile = path.join(folder, 'run.qlab');
+  const { performed } = await recordSimulated({ scenario, header, options, folder, traceFile });
+  const trace = openTrace(traceFile);
+  const { faults } = trace.query('faults', {});
+  trace.close();
+  const outcome = { faults, named: performed.faults, mending: new Map(), audit: readCourse(traceFile) };
+  const atEnd = scenario.expect.map((expectation) => meet(expectation, outcome as unknown as Outcome));
+  return [...performed.met, ...atEnd].map(({ met }) => met);
+}
+
+it('does not count reads as writes, with for or with during', async () => {
+  expect(await verdicts(1)).toEqual([false, true, false, true]);
+});
+
+it('counts the writes among reads, with for and with during', async () => {
+  expect(await verdicts(0.5)).toEqual([true, false, true, false]);
+});
