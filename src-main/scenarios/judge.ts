@@ -156,7 +156,7 @@ function isBrokenForGood(
 function lostWrites({ isWhole, lost }: Audited, { rules }: RunVerdict): number | null {
   if (isWhole) return lost.length;
   const told = rules.find(({ rule }) => rule === 'acknowledged-never-lost');
-  return told === undefined || told.verdict === 'unknown' ? null : told.violations;
+  return told?.verdict === 'holds' ? 0 : (told?.lostWrites ?? null);
 }
 
 function downUnasked(faults: Outcome['faults']): NonNullable<ScenarioResult['downUnasked']> {
@@ -217,7 +217,11 @@ function result(
     operations: { ...totals.operations, lost },
     messages: totals.messages,
     findings: findings.map(({ rule, text }) => ({ rule, text })),
-    rules: verdict.rules.map(({ rule: id, reason = null, ...standing }) => ({ id, ...standing, reason })),
+    rules: verdict.rules.map(({ rule: id, reason = null, lostWrites: _lost, ...standing }) => ({
+      id,
+      ...standing,
+      reason,
+    })),
     memory,
     trace: {
       file: judged.traceFile,

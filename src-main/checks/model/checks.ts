@@ -44,6 +44,8 @@ export interface RuleReport {
   readonly checked: number;
   /** How often it was broken; of many, only the first are among the findings. */
   readonly violations: number;
+  /** Of `acknowledged-never-lost`, if it is violated: how many different writes were lost. */
+  readonly lostWrites?: number;
   /** Why the verdict is unknown. */
   readonly reason?: string;
 }
@@ -148,10 +150,11 @@ export class Checks {
     return rule !== this.#liveness || this.#livenessWanted || this.#liveness.isAsked;
   }
 
-  #report({ id, checked }: Rule): RuleReport {
+  #report({ id, checked, lostWrites }: Rule): RuleReport {
     const violations = this.#watch.findings.count(id);
     const reason = this.#watch.doubts.get(id) ?? coverageDoubt(id, this.#watch.coverage, checked);
-    if (violations > 0) return { rule: id, verdict: 'violated', checked, violations };
+    const lost = lostWrites === undefined ? undefined : { lostWrites };
+    if (violations > 0) return { rule: id, verdict: 'violated', checked, violations, ...lost };
     if (reason !== undefined) return { rule: id, verdict: 'unknown', checked, violations, reason };
     return { rule: id, verdict: 'holds', checked, violations };
   }

@@ -48,6 +48,8 @@ export interface Rule {
   readonly hearsClients?: true;
   /** How often it compared something. */
   readonly checked: number;
+  /** Of `acknowledged-never-lost` only. */
+  readonly lostWrites?: number;
   /**
    * The moment at which it asked for this is over. Events of one moment come in the order of their sources' names, which says nothing
    * about causes, so whoever compares what different nodes said waits for its end.

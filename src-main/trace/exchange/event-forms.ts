@@ -221,6 +221,7 @@ export const EVENT_FORMS: { readonly [Kind in EventKind]: FieldsOf<Kind> } = {
         verdict: oneOf('holds', 'violated', 'unknown'),
         checked: count,
         violations: count,
+        lostWrites: optional(count),
         reason: optional(sentence),
       }),
     ),

@@ -316,6 +316,7 @@ type RunEvent =
         readonly verdict: 'holds' | 'violated' | 'unknown';
         readonly checked: number;
         readonly violations: number;
+        readonly lostWrites?: number;
         readonly reason?: string;
       }[];
     };

@@ -72,6 +72,20 @@ describe('Acknowledged never lost', () => {
     expect(acknowledged().complete('c1/2', 2).judge().verdict('acknowledged-never-lost')).toBe('violated');
   });
 
+  it('counts a replaced write as lost once, and does not count the write that replaced it', () => {
+    const run = acknowledged()
+      .elect('n3', 2)
+      .invoke('c2/1', 'put')
+      .write('n3', ['n2'], 'no-op', 'c2/1 put x b');
+    run.answer('n3', 'c2/1', 2).complete('c2/1', 2);
+    expect(run.judge().of('acknowledged-never-lost')).toMatchObject({ verdict: 'violated', lostWrites: 1 });
+  });
+
+  it('counts a write that was acknowledged at two indexes as lost once', () => {
+    const run = acknowledged().answer('n1', 'c1/2', 8).complete('c1/2', 9);
+    expect(run.judge().of('acknowledged-never-lost')).toMatchObject({ violations: 2, lostWrites: 1 });
+  });
+
   it('is broken when no node holds the entry in the end', () => {
     const run = new History('n1', 'n2')
       .elect('n1', 1, 'n2')

@@ -12,6 +12,8 @@ interface Acknowledgement {
   readonly at: EventRef;
   /** It was seen to stand there. */
   found: boolean;
+  /** Other operations that were acknowledged at the same index. */
+  rivals?: OperationId[];
 }
 
 /**
@@ -27,6 +29,7 @@ export class AcknowledgedNeverLost implements Rule {
   #fresh: Acknowledgement[] = [];
   /** Reads under way. */
   readonly #reads = new Set<OperationId>();
+  readonly #lost = new Set<OperationId>();
 
   constructor(watch: Watch) {
     this.#watch = watch;
@@ -43,6 +46,11 @@ export class AcknowledgedNeverLost implements Rule {
       if (!this.#reads.delete(event.operation) && event.outcome === 'ok') this.#note(event, at);
     },
   };
+
+  /** Each lost write counts once, although it may cause several violations. Complete only after `finish`. */
+  get lostWrites(): number {
+    return this.#lost.size;
+  }
 
   settle(): void {
     const fresh = this.#fresh;
@@ -64,7 +72,8 @@ export class AcknowledgedNeverLost implements Rule {
     const known = this.#acknowledged.get(index);
     if (known !== undefined) {
       // The client's own word for what its node said before.
-      if (known.operation === operation) return;
+      if (known.operation === operation || known.rivals?.includes(operation) === true) return;
+      (known.rivals ??= []).push(operation);
       const sentence = `operations ${known.operation} and ${operation} were both acknowledged as ${this.#watch.words.entry} ${index}`;
       this.#watch.findings.report(this.id, sentence, at, [known.at]);
       return;
@@ -77,6 +86,28 @@ export class AcknowledgedNeverLost implements Rule {
 
   #judge(acknowledged: Acknowledgement): void {
     this.checked++;
+    const { findings } = this.#watch;
+    const before = findings.count(this.id);
+    this.#check(acknowledged);
+    const isBroken = findings.count(this.id) > before;
+    if (isBroken || acknowledged.rivals !== undefined) this.#noteLost(acknowledged, isBroken);
+  }
+
+  /** Of the writes that were acknowledged at one index, all are lost except the one that the logs hold there now. */
+  #noteLost({ operation, index, rivals = [] }: Acknowledgement, isBroken: boolean): void {
+    const { cluster, created } = this.#watch;
+    const terms = [...cluster.nodes].filter(({ known }) => known).map(({ log }) => log.termAt(index));
+    const held = terms.filter((term) => term > 0);
+    const holders = (term: number): number => held.filter((other) => other === term).length;
+    const [term] = held.toSorted((a, b) => holders(b) - holders(a) || b - a);
+    let kept: OperationId | undefined;
+    if (term !== undefined) kept = created.entryAt(index, term)?.id;
+    // A snapshot does not show which write it contains. It is the last one, unless the first one was never replaced.
+    else if (terms.includes(UNKNOWN_TERM)) kept = isBroken ? rivals.at(-1) : operation;
+    for (const one of [operation, ...rivals]) if (one !== kept) this.#lost.add(one);
+  }
+
+  #check(acknowledged: Acknowledgement): void {
     const { operation, index, at, found } = acknowledged;
     const { sequence, words } = this.#watch;
     const { entry, committed } = words;
