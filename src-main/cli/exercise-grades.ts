@@ -1,8 +1,10 @@
 /** `lab exercise grade`: what was met in attempts, from their traces and from the results that students handed in. */
 import { readdirSync, statSync } from 'node:fs';
 import path from 'node:path';
+import { ReaderProcess } from '../cluster/reader-process.ts';
+import { Reaper } from '../cluster/reaper.ts';
 import type { Exercise } from '../exercises/exercise.ts';
-import { exerciseOfTrace, gradeTrace } from '../exercises/graded-trace.ts';
+import { exerciseOfTrace, gradeTrace, type AskTrace } from '../exercises/graded-trace.ts';
 import type { Graded, GradedObjective, GradedRun } from '../exercises/model/graded.ts';
 import { resultRows, resultsCsv, resultWarnings } from '../exercises/model/result-rows.ts';
 import type { Student } from '../exercises/model/results.ts';
@@ -12,7 +14,6 @@ import { writeWhole } from '../runtime/whole-file.ts';
 import { labVersion } from '../runtime/version.ts';
 import { csvFile, printableCsv } from '../trace/model/csv.ts';
 import { formatNamed } from '../trace/model/file-formats.ts';
-import { reading } from './exercise-play.ts';
 import { print, printJson, progress, UsageError } from './output.ts';
 
 export interface GradeForm {
@@ -139,4 +140,19 @@ export function gradeInWords(title: string, { solved, objectives, bonus }: Grade
     ...objectives.map((one) => `  ${inWords(one)}`),
     ...bonus.map((one) => `  bonus, ${inWords(one)}`),
   ].join('\n');
+}
+
+/** Asks a trace file, and closes it. */
+async function reading<T>(file: string, work: (ask: AskTrace) => Promise<T>): Promise<T> {
+  const reaper = new Reaper();
+  try {
+    const reader = await ReaderProcess.open(file, reaper, { foreign: true });
+    try {
+      return await work((query, params) => reader.query(query, params));
+    } finally {
+      await reader.close();
+    }
+  } finally {
+    reaper.close();
+  }
 }

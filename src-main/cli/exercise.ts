@@ -5,13 +5,14 @@ import { readCourse, shippedCourse, type Course } from '../exercises/course.ts';
 import { shippedExercise, type Exercise } from '../exercises/exercise.ts';
 import { preparationOf } from '../exercises/exercise-scenario.ts';
 import { BONUS, bonusPart, partsOf, SOLUTION, type Part } from '../exercises/play.ts';
+import { playRecorded } from '../exercises/play-recorded.ts';
 import { prove, type Proof } from '../exercises/proof.ts';
 import { drawSeed } from '../scenarios/header.ts';
 import { ENGINES, type Engine } from '../scenarios/judge.ts';
 import { gradeFiles, gradeInWords, type GradeForm } from './exercise-grades.ts';
 import { onInterrupt } from './interruptible.ts';
 import { print, printJson, progress, table, UsageError, wholeNumber } from './output.ts';
-import { playExercise, processPlayer } from './exercise-play.ts';
+import { choosePlace } from './run-place.ts';
 
 interface EngineFlags {
   engine: string;
@@ -135,11 +136,9 @@ async function run(name: string, flags: EngineFlags & { play: string; trace?: st
   const ended = new AbortController();
   const deafen = onInterrupt(() => ended.abort());
   try {
-    const place = flags.trace === undefined ? {} : { trace: flags.trace };
-    const played = await playExercise(exercise, part, {
-      ...{ engine, seed, signal: ended.signal },
-      ...place,
-    });
+    const trace = flags.trace === undefined ? {} : { trace: flags.trace };
+    const place = (runId: string) => choosePlace(trace, runId, engine);
+    const played = await playRecorded(exercise, part, { engine, seed, place, signal: ended.signal });
     if (played.failure !== null) progress(played.failure);
     if (flags.json) printJson(played);
     else {
@@ -160,13 +159,8 @@ async function check(name: string, flags: EngineFlags): Promise<number> {
   const proofs: Proof[] = [];
   for (const exercise of exercises) {
     const isReal = engine === 'process' || !exercise.engines.includes(engine);
-    const proof = isReal
-      ? await prove(
-          exercise,
-          engine === 'process' ? seeds : seeds.slice(0, SEEDS_ON_PROCESSES),
-          processPlayer,
-        )
-      : await prove(exercise, seeds);
+    const some = engine === 'simulation' && isReal ? seeds.slice(0, SEEDS_ON_PROCESSES) : seeds;
+    const proof = await prove(exercise, some, isReal ? 'process' : 'simulation');
     proofs.push(proof);
     if (!flags.json) print(proofInWords(proof));
     else progress(`${proof.id}: ${proof.ok ? 'ok' : 'not ok'}`);

@@ -62,6 +62,11 @@ export class GradedReading {
     return this.#grader.answerTo(offer);
   }
 
+  /** The label of a button that was pressed while the window did not offer it. */
+  get untimely(): string | undefined {
+    return this.#grader.untimely;
+  }
+
   get graded(): Graded {
     return this.#grader.graded;
   }

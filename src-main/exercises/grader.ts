@@ -5,7 +5,7 @@
 import type { NodeId } from '../consensus/replica.ts';
 import type { Since } from '../scenarios/performing/conditions.ts';
 import { eventId, type Nanoseconds, type TraceEvent } from '../trace/model/events.ts';
-import { STATE_KINDS } from '../trace/model/reducer.ts';
+import { isChange } from '../trace/model/reducer.ts';
 import { doneBy, type Done, type Place } from './acts.ts';
 import { Attempt } from './attempt.ts';
 import { Culprit } from './culprit.ts';
@@ -78,7 +78,7 @@ export class Grader {
 
   /** Every event in order; what changes nothing may be left out. */
   take(event: TraceEvent): void {
-    if (this.#isOver || (!STATE_KINDS.has(event.kind) && event.kind !== 'gap')) return;
+    if (this.#isOver || !isChange(event.kind)) return;
     this.passTo(event.atNs);
     const { leader } = this.#attempt;
     // Only what somebody asks for can be a button's doing, and most events are none of that.

@@ -1,8 +1,13 @@
 /** Lets the lab do an exercise in place of a person, in virtual time, and grades what it did. */
-import { beginningOf } from '../scenarios/beginning.ts';
+import type { ProtocolId } from '../consensus/protocols.ts';
+import { assertRunsHere, beginningOf } from '../scenarios/beginning.ts';
 import { firstNodes } from '../scenarios/header.ts';
 import type { Engine } from '../scenarios/judge.ts';
-import { StagedRun } from '../scenarios/staged-run.ts';
+import { StagedRun, type StagedPlan } from '../scenarios/staged-run.ts';
+import { FileError } from '../scenarios/text-file.ts';
+import type { TraceEvent } from '../trace/model/events.ts';
+import { isChange } from '../trace/model/reducer.ts';
+import { compareEvents } from '../trace/recorder/spool-folder.ts';
 import { drawnFrom, furtherPlay, type Exercise } from './exercise.ts';
 import { playOf } from './exercise-scenario.ts';
 import { Grader } from './grader.ts';
@@ -45,19 +50,48 @@ export interface Played extends Graded {
 /** Plays it on a new cluster, by this seed. */
 export type Player = (exercise: Exercise, part: Part, seed: number) => Promise<Played>;
 
-export const playSimulated: Player = async (exercise, { name, steps }, seed) => {
+/** What a run of a part is made from, whether or not it is recorded. */
+export type PlayPlan = Pick<StagedPlan, 'scenario' | 'options' | 'seed' | 'bug'> & {
+  readonly protocol: ProtocolId;
+};
+
+/** @throws FileError if the exercise cannot run on this engine */
+export function planOf(exercise: Exercise, { name, steps }: Part, seed: number, engine: Engine): PlayPlan {
+  if (engine === 'simulation' && !exercise.engines.includes(engine))
+    throw new FileError(
+      `The exercise ${exercise.id} cannot run in the simulation: its file says "engines: [${exercise.engines.join(', ')}]". Use --engine process.`,
+    );
   const scenario = playOf(drawnFrom(exercise, seed), name, steps);
+  if (engine === 'process') assertRunsHere(scenario);
   const { protocol, options } = beginningOf(scenario);
-  const grader = new Grader(exercise);
-  const nodes = firstNodes(scenario.cluster.nodes);
-  const bug = scenario.bug === undefined ? {} : { bug: scenario.bug };
-  const plan = { scenario, nodes, protocol, options, seed, ...bug };
-  const run = new StagedRun(plan, (event) => grader.take(event));
-  const { performed } = await run.perform();
-  const { untimely } = grader;
+  return { scenario, protocol, options, seed, ...(scenario.bug === undefined ? {} : { bug: scenario.bug }) };
+}
+
+/** @param failure the step that could not be done, and why */
+export function playedOf(
+  { graded, untimely }: Pick<Grader, 'graded' | 'untimely'>,
+  { name }: Part,
+  failure: string | null,
+): Played {
   const tooEarly =
     [SOLUTION, BONUS].includes(name) && untimely !== undefined
       ? `“${untimely}” is pressed while the window does not offer it.`
       : null;
-  return { ...grader.graded, failure: performed.failure ?? tooEarly };
+  return { ...graded, failure: failure ?? tooEarly };
+}
+
+/**
+ * Plays in the simulation without writing a trace, which is several times faster. The result equals that of `playRecorded`: the plan is the
+ * same, and the grader gets the events that a trace would return, in the order of a trace.
+ */
+export const playSimulated: Player = async (exercise, part, seed) => {
+  const plan = planOf(exercise, part, seed, 'simulation');
+  const events: TraceEvent[] = [];
+  const run = new StagedRun({ ...plan, nodes: firstNodes(plan.scenario.cluster.nodes) }, (event) => {
+    if (isChange(event.kind)) events.push(event);
+  });
+  const { performed } = await run.perform();
+  const grader = new Grader(exercise);
+  for (const event of events.sort(compareEvents)) grader.take(event);
+  return playedOf(grader, part, performed.failure);
 };

@@ -1,7 +1,9 @@
 /** Proves an exercise: it can be solved, not by itself nor by what must not be enough, and every act of its solution is needed. */
+import type { Engine } from '../scenarios/judge.ts';
 import type { Exercise } from './exercise.ts';
 import type { GradedObjective } from './model/graded.ts';
 import { bonusPart, partsOf, playSimulated, type Part, type Played, type Player } from './play.ts';
+import { recordingPlayer } from './play-recorded.ts';
 
 export interface Proof {
   readonly id: string;
@@ -23,11 +25,14 @@ export interface Proof {
 /** What only tells, or looks. */
 const NO_ACTS = ['say', 'wait', 'expect', 'let'];
 
-/** @param play does the solution and the decoys. What takes long and hangs on no machine, doing nothing or leaving an act out, is simulated where it can be. */
+/**
+ * The solution is always recorded and graded from its trace, as by `exercise run`. On processes, so are the decoys and the bonus. All other
+ * runs are simulated without a trace, if the exercise supports the simulation.
+ */
 export async function prove(
   exercise: Exercise,
   seeds: readonly number[],
-  play: Player = playSimulated,
+  engine: Engine = 'simulation',
 ): Promise<Proof> {
   const problems: string[] = [];
   /** Objectives that some attempt did not meet. */
@@ -39,15 +44,16 @@ export async function prove(
       for (const { id, verdict } of allOf(graded)) if (verdict !== 'met') left.add(id);
       return graded;
     };
-  const grade = gradeWith(play);
+  const gradeRecorded = gradeWith(recordingPlayer(engine));
   const isSimulated = exercise.engines.includes('simulation');
-  const gradeSimulated = gradeWith(isSimulated ? playSimulated : play);
+  const gradeSimulated = isSimulated ? gradeWith(playSimulated) : gradeRecorded;
+  const grade = engine === 'simulation' ? gradeSimulated : gradeRecorded;
   const [solution, nothing, ...others] = partsOf(exercise, isSimulated ? 'simulation' : 'process');
 
   let solved = 0;
   let longestMs = 0;
   for (const seed of seeds) {
-    const { tookMs, objectives, failure } = await grade(solution, seed);
+    const { tookMs, objectives, failure } = await gradeRecorded(solution, seed);
     longestMs = Math.max(longestMs, tookMs ?? 0);
     if (tookMs !== null) solved++;
     else {

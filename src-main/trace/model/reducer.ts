@@ -57,6 +57,11 @@ export const STATE_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
   'link',
 ]);
 
+/** Whether the query `changes` returns events of this kind. A gap counts, because it hides changes. */
+export function isChange(kind: EventKind): boolean {
+  return STATE_KINDS.has(kind) || kind === 'gap';
+}
+
 /** Before anything happened: every node absent. */
 export function initialState(nodes: readonly NodeId[]): ClusterState {
   return {

@@ -1,12 +1,14 @@
 /** Every event that changes the state, as it was recorded, stretch by stretch: for who goes through a run in its order. */
-import { eventId } from '../../model/events.ts';
+import { EVENT_KINDS, eventId } from '../../model/events.ts';
 import type { QueryAnswer, QueryParams } from '../../model/queries.ts';
-import { STATE_KINDS } from '../../model/reducer.ts';
+import { isChange } from '../../model/reducer.ts';
 import type { TraceConnection } from '../connection.ts';
 import { EVENT_COLUMNS, eventOf, IN_ORDER, type EventRow } from '../rows.ts';
 import { parseEventId } from './event-rows.ts';
 
-const KINDS = [...STATE_KINDS, 'gap'].map((kind) => `'${kind}'`).join(', ');
+const KINDS = EVENT_KINDS.filter(isChange)
+  .map((kind) => `'${kind}'`)
+  .join(', ');
 const BEFORE_ALL = { source: '', incarnation: 0, seq: 0 };
 
 export function changes(trace: TraceConnection, params: QueryParams<'changes'>): QueryAnswer<'changes'> {

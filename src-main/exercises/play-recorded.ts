@@ -1,0 +1,80 @@
+/** Plays an exercise on real processes or in the simulation, records it like any other run, and grades the trace. */
+import path from 'node:path';
+import { makeScratch } from '../runtime/scratch.ts';
+import { runHeader } from '../scenarios/header.ts';
+import type { Engine } from '../scenarios/judge.ts';
+import { recordScenario } from '../scenarios/run-scenario.ts';
+import { recordSimulated } from '../scenarios/run-simulated.ts';
+import { openTrace } from '../trace/reader/open.ts';
+import type { Exercise } from './exercise.ts';
+import { readGraded, type GradedReading } from './graded-trace.ts';
+import { planOf, playedOf, type Part, type Played, type Player } from './play.ts';
+
+/** Where a run's disks and its trace are stored. */
+interface Place {
+  readonly folder: string;
+  readonly traceFile: string;
+  started(): void;
+  /** @param failure why the run gave no result */
+  cleanUp(failure?: string): void;
+}
+
+export interface PlayOptions {
+  readonly engine: Engine;
+  readonly seed: number;
+  readonly place: (runId: string) => Place;
+  readonly signal?: AbortSignal;
+}
+
+export interface PlayedRun extends Played {
+  readonly runId: string;
+  readonly seed: number;
+  readonly trace: string;
+}
+
+/** This is what `exercise run` does, and what `exercise check` does with the solution. */
+export async function playRecorded(exercise: Exercise, part: Part, how: PlayOptions): Promise<PlayedRun> {
+  const { engine, seed, signal } = how;
+  const plan = planOf(exercise, part, seed, engine);
+  const { scenario, ...setup } = plan;
+  const { profile, nodes } = scenario.cluster;
+  const header = runHeader({ ...setup, title: scenario.title, profile, nodes });
+  const place = how.place(header.runId);
+  const { folder, traceFile } = place;
+  const run = { ...plan, header, folder, traceFile, ...(signal === undefined ? {} : { signal }) };
+  let failed: string | undefined;
+  try {
+    let failure: string | null;
+    if (engine === 'simulation') {
+      ({ failure } = (await recordSimulated(run)).performed);
+      place.started();
+    } else ({ failure } = await recordScenario({ ...run, onStarted: () => place.started() }));
+    const played = playedOf(await readOwnTrace(exercise, traceFile), part, failure);
+    return { ...played, runId: header.runId, seed, trace: traceFile };
+  } catch (error) {
+    failed = (error as Error).message;
+    throw error;
+  } finally {
+    place.cleanUp(failed);
+  }
+}
+
+/** A player that records each run in a scratch folder and deletes it afterwards. */
+export function recordingPlayer(engine: Engine): Player {
+  const place = (): Place => {
+    const { folder, remove } = makeScratch('exercise');
+    const traceFile = path.join(folder, 'run.qlab');
+    return { folder: path.join(folder, 'run'), traceFile, started: () => undefined, cleanUp: remove };
+  };
+  return (exercise, part, seed) => playRecorded(exercise, part, { engine, seed, place });
+}
+
+/** The run is over and the lab has just written this trace, so it needs no separate reader process. */
+async function readOwnTrace(exercise: Exercise, file: string): Promise<GradedReading> {
+  const trace = openTrace(file);
+  try {
+    return await readGraded(exercise, (query, params) => Promise.resolve(trace.query(query, params)));
+  } finally {
+    trace.close();
+  }
+}
