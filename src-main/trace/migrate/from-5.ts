@@ -5,6 +5,7 @@ import { ElectionRows } from '../recorder/election-rows.ts';
 import { objectIn, optionsOf } from '../run-row.ts';
 import { STATEMENTS, objectsOf } from '../schema.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
+import { addReasonCodes } from './reason-codes.ts';
 
 const AT_NODES = ',\n    applied_ns INTEGER,\n    lifted_ns INTEGER';
 
@@ -24,5 +25,6 @@ export function from5(database: SqliteDatabase): void {
   database.exec(objectsOf(STATEMENTS).get('fault') ?? '');
   database.exec('INSERT INTO fault SELECT *, NULL, NULL FROM fault_before');
   database.exec('DROP TABLE fault_before');
+  addReasonCodes(database);
   new ElectionRows(database).finish();
 }

@@ -177,7 +177,7 @@ describe('a trace of version 5', () => {
       return all;
     };
     const kept = [
-      'SELECT * FROM event',
+      "SELECT key, source, incarnation, seq, at_ns, step, cause, kind, term, json_remove(body, '$.reasonCode') FROM event",
       'SELECT id, type, targets, parameters, from_ns, to_ns, event FROM fault',
     ];
     const before = kept.map(rows);
@@ -186,6 +186,7 @@ describe('a trace of version 5', () => {
     openTrace(file).close();
     expect(rows(length)).toEqual([{ ms: 183.1 }]);
     expect(kept.map(rows)).toEqual(before);
+    expect(rows("SELECT key FROM event WHERE body ->> '$.reasonCode' = 'election-timeout'")).toHaveLength(2);
     expectSqlToAgree(file);
   });
 });

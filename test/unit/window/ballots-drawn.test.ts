@@ -35,7 +35,13 @@ function ballot(given: Partial<BallotRow>): BallotRow {
     ...given,
   };
 }
-const value = (from: string, reason: string) => ({ proposedNs: 5e8, from, command: 'put lamp on', reason });
+const value = (from: string, reason: string) => ({
+  proposedNs: 5e8,
+  from,
+  command: 'put lamp on',
+  reason,
+  isOwn: from === 'n1',
+});
 const lost = ballot({
   ballot: 102,
   end: 'outbid',

@@ -90,7 +90,14 @@ describe('§5.2 leader election', () => {
     expect(effects.persist?.puts).toEqual([{ space: 'meta', key: 0, value: { term: 5, votedFor: 'n1' } }]);
     expect(effects.transitions).toEqual([
       { kind: 'term', from: 4, to: 5, reason: 'election timeout 225 ms' },
-      { kind: 'role', from: 'follower', to: 'candidate', term: 5, reason: 'election timeout 225 ms' },
+      {
+        kind: 'role',
+        from: 'follower',
+        to: 'candidate',
+        term: 5,
+        reason: 'election timeout 225 ms',
+        reasonCode: 'election-timeout',
+      },
       { kind: 'vote', term: 5, candidate: 'n1', reason: 'election timeout 225 ms' },
       { kind: 'timer', timer: 'election', deadline: 450, timeoutMs: 225 },
     ]);

@@ -61,7 +61,7 @@ describe('§5.3 log replication: the leader', () => {
     ]);
     replica.append('n3', 5);
     expect(replica.propose('x').replies).toEqual([
-      { kind: 'redirect', id: 'c1/x', leader: 'n3', reason: 'n3 leads term 5' },
+      { kind: 'redirect', id: 'c1/x', leader: 'n3', reason: 'n3 leads term 5', reasonCode: 'other-leader' },
     ]);
     expect(replica.status.lastIndex).toBe(0);
   });

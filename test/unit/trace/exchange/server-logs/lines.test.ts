@@ -51,6 +51,7 @@ describe('a line of etcd', () => {
       term: 4,
       granted: false,
       reason: 'log 7@3 behind 9@3',
+      behind: { candidate: { index: 7, term: 3 }, voter: { index: 9, term: 3 } },
     });
   });
 

@@ -1,0 +1,126 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { REASON_CODES } from '../../../src-main/consensus/reasons.ts';
+import { parseExercise } from '../../../src-main/exercises/exercise.ts';
+import { partsOf } from '../../../src-main/exercises/play.ts';
+import { playRecorded } from '../../../src-main/exercises/play-recorded.ts';
+import { Journal } from '../../../src-main/simulation/engine/journal.ts';
+import { addReasonCodes } from '../../../src-main/trace/migrate/reason-codes.ts';
+import type { EventPayload } from '../../../src-main/trace/model/events.ts';
+import { withReasonCode } from '../../../src-main/trace/model/released-reasons.ts';
+import { openDatabase } from '../../../src-main/trace/sqlite.ts';
+import { MEASURE_QUERIES } from '../../../src-main/experiments/measures/sql.ts';
+
+afterEach(() => vi.restoreAllMocks());
+
+const EXERCISE = parseExercise(
+  'reasons.yaml',
+  `format: quorum-lab/exercise
+version: 1
+title: Reasons
+minutes: 1
+goal: To test
+misconception: None
+source: None
+setup:
+  cluster: { nodes: 3, profile: raft-paper, awaitLeader: false }
+  steps: [{ campaign: n1 }, { wait: n1 is leader }, { partition: { isolate: n3 }, as: cut }, { put: { key: x, value: 1, node: n2 } }]
+tools: [pause, campaign]
+objectives:
+  - { id: refused, text: Refused, moments: [{ when: n3 is refused for its log }] }
+  - { id: elected, text: Elected, moments: [{ when: leader elected by timeout }] }
+explain: None
+solution: [{ pause: n1 }, { heal: cut }, { campaign: n3 }, { wait: n2 is leader }]
+`,
+);
+
+/** Plays the exercise with every recorded reason passed through `reword`. */
+async function play(reword: (text: string) => string) {
+  const take = Journal.prototype.take;
+  let hash = '';
+  const spy = vi.spyOn(Journal.prototype, 'take').mockImplementation(function (
+    this: Journal,
+    head,
+    payload,
+    ...rest
+  ) {
+    const json = JSON.stringify(payload, (name, value: unknown) =>
+      name === 'reason' && payload.kind !== 'process-exited' ? reword(String(value)) : value,
+    );
+    take.call(this, head, JSON.parse(json) as EventPayload, ...rest);
+    ({ hash } = this);
+  });
+  const folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-test-'));
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const traceFile = path.join(folder, 'run.qlab');
+  const place = () => ({ folder, traceFile, started: () => undefined, cleanUp: () => undefined });
+  const [solution] = partsOf(EXERCISE, 'simulation');
+  const {
+    runId: _id,
+    trace: _trace,
+    ...grade
+  } = await playRecorded(EXERCISE, solution, { engine: 'simulation', seed: 1, place });
+  spy.mockRestore();
+  const trace = openDatabase(traceFile, { readonly: true });
+  const codes = trace
+    .prepare("SELECT DISTINCT body ->> '$.reasonCode' AS code FROM event WHERE code NOT NULL ORDER BY 1")
+    .pluck()
+    .all();
+  trace.close();
+  return { grade, hash, codes };
+}
+
+describe('rewording every reason', () => {
+  it('changes neither the grade nor the hash of a run', async () => {
+    const asWorded = await play((text) => text);
+    expect(asWorded.grade).toMatchObject({ solved: true, failure: null });
+    expect(asWorded.codes).toEqual(['election-timeout', 'log-behind', 'other-leader']);
+    expect(await play(() => 'reworded')).toEqual(asWorded);
+  });
+
+  it('cannot change a measure, because no query searches a reason', () => {
+    expect(MEASURE_QUERIES.filter((sql) => /reason'?\)? +(NOT +)?(LIKE|GLOB)/i.test(sql))).toEqual([]);
+  });
+});
+
+describe('a reason that was stored without a code', () => {
+  const codeOf = (kind: string, reason: string): unknown =>
+    Reflect.get(withReasonCode({ kind, reason } as EventPayload, 'n1'), 'reasonCode');
+
+  it('gets the code of its released text', () => {
+    expect([
+      codeOf('role', 'election timeout 212 ms'),
+      codeOf('refuse', 'log 11@3 behind 9@6'),
+      codeOf('answer', 'n2 leads ballot 502'),
+      codeOf('ballot', 'its own: nobody of n1, n2 has accepted any'),
+    ]).toEqual(REASON_CODES);
+  });
+
+  it.each([
+    ['role', 'an operator asked for an election'],
+    ['refuse', 'term 1 is behind 2'],
+    ['answer', 'n1 leads ballot 501'],
+    ['answer', 'nobody leads who could confirm a read: read through the log'],
+  ])('gets none for the %s "%s"', (kind, reason) => {
+    expect(codeOf(kind, reason)).toBeUndefined();
+  });
+
+  it('is migrated in events and keyframes, and damaged rows are left alone', () => {
+    const database = openDatabase(':memory:');
+    database.exec(`CREATE TABLE event (source, kind, body); CREATE TABLE keyframe (state);
+      INSERT INTO event VALUES ('n1', 'refuse', '{"kind":"refuse","reason":"log 11@3 behind 9@6"}'), ('n1', 'role', '{"reason"');
+      INSERT INTO keyframe VALUES ('{"nodes":[{"id":"n1","error":"log 11@3 behind 9@6"}]}'), ('{')`);
+    addReasonCodes(database);
+    const [event, damaged, state] = database
+      .prepare('SELECT body FROM event UNION ALL SELECT state FROM keyframe')
+      .pluck()
+      .all() as string[];
+    database.close();
+    const logs = { candidate: { index: 11, term: 3 }, voter: { index: 9, term: 6 } };
+    expect(JSON.parse(event ?? '')).toMatchObject({ reasonCode: 'log-behind', logs });
+    expect(JSON.parse(state ?? '')).toMatchObject({ nodes: [{ refusedLogs: logs }] });
+    expect(damaged).toBe('{"reason"');
+  });
+});
