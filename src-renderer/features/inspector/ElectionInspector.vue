@@ -114,18 +114,17 @@ const handedOver = computed(() => {
     ) ?? false
   );
 });
-/** The sentence that says why the winner stood for election. */
-const noticing = computed(() => {
+/** Says that the user made the winner time out; null if its own timer fired. */
+const forcedTimeout = computed(() => {
   const leader = election.value?.leader;
   // Causes reach back through the timers of earlier candidacies.
   const spur = chain.value?.causes.findLast(
     ({ event }) => event.source === leader && (event.kind === 'operator' || event.kind === 'timer-fired'),
   )?.event;
   const wasTold = spur?.kind === 'operator' && toldCommand(spur.command)?.kind === 'campaign';
-  return wasTold
-    ? `${leader} was told to time out.`
-    : 'Nobody tells the others of a loss: they notice it when their election timeout runs out.';
+  return wasTold ? `${leader} was told to time out.` : null;
 });
+const NOTICING = 'Nobody tells the others of a loss: they notice it when their election timeout runs out.';
 const sections = computed(() =>
   handedOver.value ? { sections: ['5.2'], dissertation: ['3.10'] } : { sections: run.words.electionSections },
 );
@@ -199,8 +198,8 @@ function lossOf(row: ElectionRow): string {
   if (!previousLeader) return 'There was no leader yet.';
   if (!hasFaults.value) return lossInLogs(row);
   if (lostNs !== null && firstCandidacyNs >= lostNs)
-    return `${previousLeader} ${deedTo(previousLeader) ?? `could no longer ${toCommit}`} at ${formatMoment(lostNs, 4)}; the first node ${stood} ${electionParts(row).detection} ms later (detection). ${noticing.value}`;
-  return `${previousLeader} could still ${toCommit} until ${row.candidates.join(' and ')} ${stood} and took its quorum away.`;
+    return `${previousLeader} ${deedTo(previousLeader) ?? `could no longer ${toCommit}`} at ${formatMoment(lostNs, 4)}; the first node ${stood} ${electionParts(row).detection} ms later (detection). ${forcedTimeout.value ?? NOTICING}`;
+  return `${previousLeader} could still ${toCommit} until ${row.candidates.join(' and ')} ${stood} and took its quorum away. ${forcedTimeout.value ?? ''}`.trimEnd();
 }
 
 const story = computed(() => {
