@@ -201,6 +201,10 @@ describe('a message of Paxos', () => {
     expect(sections).toContain('2.2');
   });
 
+  it('cites section 2.2 for a rejection', () => {
+    expect(explainMessage({ ...promise, type: 'Reject', body: {} }, [], 'paxos').sections).toEqual(['2.2']);
+  });
+
   it('says why it was refused, with ballots as people write them', () => {
     const refused: EventDetail = {
       id: 'n2/1/9',
