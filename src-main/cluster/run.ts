@@ -26,6 +26,7 @@ import { Reaper } from './reaper.ts';
 import { Recording } from './recording.ts';
 import type { ForkedStart } from './restore-disks.ts';
 import { Stepping } from './stepping.ts';
+import { quorumsIn } from '../trace/model/quorums.ts';
 
 export interface ClusterEvents {
   snapshot?(snapshot: LiveSnapshot): void;
@@ -90,9 +91,15 @@ export class Run {
     this.recording = untraced ? undefined : this.#newRecording(spoolFolder);
     if (config.checked === true && !untraced) {
       const { clientSessions } = config.options;
-      const { protocol, coverage } = config.header;
+      const { protocol, options, coverage } = config.header;
+      const facts = {
+        protocol: protocolIdOf(protocol),
+        clientSessions,
+        quorums: quorumsIn(options),
+        coverage,
+      };
       this.checking = new LiveChecking(
-        { spoolFolder, facts: { protocol: protocolIdOf(protocol), clientSessions, coverage } },
+        { spoolFolder, facts },
         this.#reaper,
         (findings) => this.#found(findings),
         (untilNs) => this.recording?.checked(untilNs),

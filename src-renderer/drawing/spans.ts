@@ -1,6 +1,7 @@
 /** Elections and faults: things with a beginning and an end that lie above the lanes. */
 import { RAFT_WORDS } from '../../src-main/api/index.ts';
 import type { ElectionRow, FaultRow, LeaderlessRow, ProtocolWords } from '../../src-main/api/index.ts';
+import { electionTermName } from '../wording/election-times.ts';
 
 /** A fault and the row that it is drawn in. */
 export interface StackedFault {
@@ -58,5 +59,5 @@ export function interruptionTitle({ leader }: LeaderlessRow, words: ProtocolWord
 }
 
 export function electionTitle(election: ElectionRow, words: ProtocolWords = RAFT_WORDS): string {
-  return `election → ${election.leader}, ${words.named(election.term)}`;
+  return `election → ${election.leader}, ${electionTermName(election, words)}`;
 }

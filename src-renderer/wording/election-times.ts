@@ -7,6 +7,7 @@ import {
   millisecondsDecimals,
   qualified,
   RAFT_WORDS,
+  termText,
 } from '../../src-main/api/index.ts';
 import type { Coverage, ElectionRow, LeaderlessRow, ProtocolWords } from '../../src-main/api/index.ts';
 import { elapsed } from './figures.ts';
@@ -69,6 +70,11 @@ export function firstCommitText(
 /** The term of an election. An imported trace has term 0 where no log line gives the term. */
 export function electionTerm({ term }: ElectionRow, words: ProtocolWords): string {
   return term === 0 ? 'unknown' : words.number(term);
+}
+
+/** `term 5`, or `an unknown term`. */
+export function electionTermName({ term }: ElectionRow, words: ProtocolWords): string {
+  return term === 0 ? termText(term) : words.named(term);
 }
 
 /** The nodes that voted for the leader, as far as the trace records them. */

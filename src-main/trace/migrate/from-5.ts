@@ -6,6 +6,7 @@ import { objectIn, optionsOf } from '../run-row.ts';
 import { STATEMENTS, objectsOf } from '../schema.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 import { addReasonCodes } from './reason-codes.ts';
+import { markAssumedTerms } from './assumed-terms.ts';
 
 const AT_NODES = ',\n    applied_ns INTEGER,\n    lifted_ns INTEGER';
 
@@ -21,6 +22,7 @@ export function from5(database: SqliteDatabase): void {
     database,
     deriveCoverage({ options: optionsOf(database), versions: objectIn(database, 'versions') }),
   );
+  markAssumedTerms(database);
   database.exec('ALTER TABLE fault RENAME TO fault_before');
   database.exec(objectsOf(STATEMENTS).get('fault') ?? '');
   database.exec('INSERT INTO fault SELECT *, NULL, NULL FROM fault_before');

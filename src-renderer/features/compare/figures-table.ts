@@ -14,6 +14,7 @@ import type {
 } from '../../../src-main/api/index.ts';
 import { median } from '../../components/charts/series.ts';
 import { leaderlessTimes } from '../../components/charts/subjects.ts';
+import { electionTermName } from '../../wording/election-times.ts';
 import { count } from '../../wording/figures.ts';
 
 export interface RunInFigures {
@@ -202,7 +203,7 @@ function electionGroups(runA: RunInFigures, runB: RunInFigures): FiguresGroup[] 
   const qualify = qualifier(runA, runB);
   const who = ({ info }: RunInFigures, row: ElectionRow | undefined): string => {
     const words = wordsOf(info.protocol);
-    return row ? `${row.leader} in ${words.named(row.term)}` : 'none';
+    return row ? `${row.leader} in ${electionTermName(row, words)}` : 'none';
   };
   const shown = Math.min(Math.max(a.length, b.length), ELECTIONS_SHOWN);
   return Array.from({ length: shown }, (_, at) => {

@@ -6,7 +6,6 @@ import {
   leaderlessMs,
   measureText,
   qualified,
-  termText,
   toldCommand,
 } from '../../../src-main/api/index.ts';
 import type { ElectionRow } from '../../../src-main/api/index.ts';
@@ -22,6 +21,7 @@ import {
   electionHeadline,
   electionParts,
   electionTerm,
+  electionTermName,
   firstCommitText,
   votersText,
 } from '../../wording/election-times.ts';
@@ -86,7 +86,14 @@ const facts = computed(() => {
   const { words, coverage } = run;
   return [
     { name: words.term, value: electionTerm(row, words) },
-    { name: 'before', value: row.previousLeader ? `${row.previousLeader} led` : 'no leader' },
+    {
+      name: 'before',
+      value: row.previousLeader
+        ? `${row.previousLeader} led`
+        : coverage.roles === 'full'
+          ? 'no leader'
+          : 'unknown',
+    },
     { name: words.candidates, value: row.candidates.join(', ') },
     { name: `${words.votes} from`, value: votersText(row, coverage) },
     { name: words.splitVotes, value: measureText('splitVotes', coverage, row.splitVotes) },
@@ -156,7 +163,7 @@ function lossInLogs({ previousLeader, leader, candidates }: ElectionRow): string
   if (handedTo) return `${previousLeader} handed over to ${leader} at ${when.value(handedTo.atNs)}.`;
   const end = said[at];
   if (end?.kind === 'process-exited')
-    return `${previousLeader} ${end.reason} at ${when.value(end.atNs)}${end.error ? `: ${end.error}` : ''}.`;
+    return `${previousLeader} ${end.via === 'derived' ? 'probably ' : ''}${end.reason} at ${when.value(end.atNs)}${end.error ? `: ${end.error}` : ''}.`;
   if (end?.kind === 'role' && end.term === before.value?.term)
     return `${previousLeader} ${end.via === 'derived' ? 'was replaced' : 'stepped down'} at ${when.value(end.atNs)}: ${end.reason}.`;
   const first = candidates.find((id) => id !== previousLeader) ?? 'Another';
@@ -195,7 +202,8 @@ function lossOf(row: ElectionRow): string {
   const { toCommit, stood } = run.words;
   if (handedOver.value)
     return `${previousLeader ?? 'The leader'} handed over: it told ${leader} to stand for election at once.`;
-  if (!previousLeader) return 'There was no leader yet.';
+  if (!previousLeader)
+    return run.coverage.roles === 'full' ? 'There was no leader yet.' : 'No earlier leader is recorded.';
   if (!hasFaults.value) return lossInLogs(row);
   if (lostNs !== null && firstCandidacyNs >= lostNs)
     return `${previousLeader} ${deedTo(previousLeader) ?? `could no longer ${toCommit}`} at ${formatMoment(lostNs, 4)}; the first node ${stood} ${electionParts(row).detection} ms later (detection). ${forcedTimeout.value ?? NOTICING}`;
@@ -212,7 +220,7 @@ const story = computed(() => {
       : ` ${row.splitVotes === 1 ? `One ${words.term}` : `${row.splitVotes} ${words.terms}`} ended ${words.tie}, and randomised timers broke the tie.`;
   const votes =
     certaintyOf('voters', run.coverage) === 'exact' ? ` with ${row.voters.length} ${words.votes}` : '';
-  return `${lossOf(row)}${split} ${row.leader} won ${row.term === 0 ? termText(0) : words.named(row.term)}${votes}.`;
+  return `${lossOf(row)}${split} ${row.leader} won ${electionTermName(row, words)}${votes}.`;
 });
 </script>
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import type { RunMeasure } from '../../../src-main/api/index.ts';
-import { certaintyOf, measureText } from '../../../src-main/api/index.ts';
+import { certaintyOf, measureText, qualified } from '../../../src-main/api/index.ts';
 import { electionFigures } from '../../components/charts/series.ts';
 import type { Subject } from '../../components/charts/subjects.ts';
 import FigureStrip from '../../components/FigureStrip.vue';
@@ -24,8 +24,7 @@ const figures = computed(() => {
     const certainty = certaintyOf(measure, run.coverage, value);
     if (certainty === 'unknown') return { value: 'unknown', unit: '' };
     if (value === null || value === undefined) return { value: '–', unit: '' };
-    const bound = certainty === 'at-least' ? '≥ ' : '';
-    return { value: bound + formatMs(value), unit: 'ms', go: () => show(subject, value) };
+    return { value: qualified(formatMs(value), certainty), unit: 'ms', go: () => show(subject, value) };
   };
   const sum = (of: 'chosen' | 'outbid'): string =>
     count((props.data?.ballots ?? []).reduce((total, ballots) => total + ballots[of], 0));

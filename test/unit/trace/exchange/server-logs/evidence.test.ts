@@ -2,6 +2,8 @@
 import { afterAll, describe, expect, it } from 'vitest';
 import { checkTrace } from '../../../../../src-main/checks/trace/check-trace.ts';
 import { importTrace } from '../../../../../src-main/trace/exchange/import.ts';
+import { markAssumedTerms } from '../../../../../src-main/trace/migrate/assumed-terms.ts';
+import { openDatabase } from '../../../../../src-main/trace/sqlite.ts';
 import { Folder, FRESH_ID, reading } from '../exchanged.ts';
 import { etcdLog } from './written-logs.ts';
 
@@ -26,7 +28,7 @@ const follower = (host: number, of?: number): string =>
 const start = (id: string, term: number, last: number): string =>
   `newRaft ${id} [peers: [], term: ${term}, commit: ${last}, applied: 0, lastindex: ${last}, lastterm: ${term}]`;
 
-async function checked(...logs: string[]): Promise<{ terms: number[]; verdicts: Record<string, string> }> {
+async function imported(...logs: string[]): Promise<string> {
   const [file = '', ...more] = logs.map((text) => folder.write('log', text));
   const out = folder.file('qlab');
   await importTrace(
@@ -36,6 +38,11 @@ async function checked(...logs: string[]): Promise<{ terms: number[]; verdicts: 
     },
     () => undefined,
   );
+  return out;
+}
+
+async function checked(...logs: string[]): Promise<{ terms: number[]; verdicts: Record<string, string> }> {
+  const out = await imported(...logs);
   const { rules } = await checkTrace(out);
   return {
     terms: reading(out, (trace) => trace.query('elections', {}).elections.map(({ term }) => term)),
@@ -52,14 +59,27 @@ describe('election safety', () => {
     expect(verdicts['election-safety']).toBe('unknown');
   });
 
+  // The second server only asked for pre-votes for term 8, which its log does not show.
+  const assuming = [
+    vault([0, candidate(1, 7)], [1, leader(1)], [30, follower(1)]),
+    vault([10, candidate(2, 8)], [10.5, follower(2, 1)]),
+    vault([31, candidate(3, 8)], [32, leader(3)]),
+  ];
+
   it('is not violated by the assumed term of a follower', async () => {
-    // The second server only asked for pre-votes for term 8, which its log does not show.
-    const { verdicts } = await checked(
-      vault([0, candidate(1, 7)], [1, leader(1)], [30, follower(1)]),
-      vault([10, candidate(2, 8)], [10.5, follower(2, 1)]),
-      vault([31, candidate(3, 8)], [32, leader(3)]),
-    );
-    expect(verdicts['election-safety']).toBe('unknown');
+    expect((await checked(...assuming)).verdicts['election-safety']).toBe('unknown');
+  });
+
+  it('is not violated either in a trace that was imported before such terms were marked', async () => {
+    const file = await imported(...assuming);
+    const verdict = async (): Promise<string | undefined> =>
+      (await checkTrace(file)).rules.find(({ id }) => id === 'election-safety')?.verdict;
+    const database = openDatabase(file);
+    database.exec("UPDATE event SET body = json_remove(body, '$.termAssumed')");
+    const before = await verdict();
+    markAssumedTerms(database);
+    database.close();
+    expect([before, await verdict()]).toEqual(['violated', 'unknown']);
   });
 
   it('holds if a pre-vote got no answer', async () => {
