@@ -7,6 +7,7 @@ import { createHash } from 'node:crypto';
 import type { NodeId, Term } from '../../consensus/replica.ts';
 import { millisecondsText } from '../model/amounts.ts';
 import { certaintyOf, measureText, type RunMeasure } from '../model/certainty.ts';
+import { coverageNotes } from '../model/coverage.ts';
 import { describeEvent } from '../model/describe.ts';
 import type { Nanoseconds, TraceEvent } from '../model/events.ts';
 import { eventId, isNode } from '../model/events.ts';
@@ -37,8 +38,9 @@ interface Known {
 
 export function writePerfetto(from: TraceSource, output: Output): void {
   const { runId, title, startedAt, coverage } = from.header;
+  const limits = coverageNotes(coverage).length > 0 ? { coverage } : {};
   output.write('{"displayTimeUnit":"ns","otherData":');
-  output.write(JSON.stringify({ run: runId, title, startedAt, recordedBy: 'Quorum Lab', coverage }));
+  output.write(JSON.stringify({ run: runId, title, startedAt, recordedBy: 'Quorum Lab', ...limits }));
   output.write(',"traceEvents":[\n');
   output.write(JSON.stringify(processName(CLUSTER, 'cluster')));
   const writer = new TraceEvents(from, output);
