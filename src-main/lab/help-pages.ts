@@ -20,7 +20,7 @@ const TASKS: Readonly<Record<string, readonly string[]>> = {
   Exercises: ['exercises', 'teaching', 'writing-exercises'],
   Exchange: ['exchange', 'server-logs', 'foreign-traces', 'trace-format'],
   Reference: ['command-line', 'raft', 'paxos', 'raft-and-paxos', 'papers'],
-  'How it is built': ['architecture'],
+  'How it is built': ['architecture', 'extending'],
 };
 /** Where a page stands that no task has. */
 const LAST = 'How it is built';

@@ -29,7 +29,7 @@ const ALSO: ReadonlyMap<string, readonly string[]> = new Map([
   ['kept', ['stored', 'saved', 'location', 'path', 'data', 'directory']],
 ]);
 /** They are for who builds the lab or tools for its traces, and speak of everything. */
-const FOR_BUILDERS: ReadonlySet<string> = new Set(['architecture', 'trace-format', 'papers']);
+const FOR_BUILDERS: ReadonlySet<string> = new Set(['architecture', 'extending', 'trace-format', 'papers']);
 const BUILDERS_WEIGHT = 0.1;
 /** Words that are in every section, and in questions as people ask them. */
 const COMMON = new Set(

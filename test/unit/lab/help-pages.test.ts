@@ -14,7 +14,10 @@ it('Help has every page, by the task that it helps with, and a new user finds th
   // Each group stands in one piece.
   expect(groups.filter((group, at) => group !== groups[at - 1])).toEqual([...new Set(groups)]);
   const last = pages.filter(({ group }) => group === groups.at(-1)).map(({ name }) => name);
-  expect(last, 'whoever adds a page gives it a place in `lab/help-pages.ts`').toEqual(['architecture']);
+  expect(last, 'whoever adds a page gives it a place in `lab/help-pages.ts`').toEqual([
+    'architecture',
+    'extending',
+  ]);
 });
 
 it('the README lists the same pages by the same tasks, in the same order', () => {
