@@ -5,7 +5,10 @@ export interface KeyResult {
   readonly ok: boolean;
   /** What the key holds afterwards; null when it holds nothing. */
   readonly value: string | null;
-  /** Why not, in words; present exactly when `ok` is false. */
+  /**
+   * Why the command failed; present exactly when `ok` is false. Sessions store this text in snapshots, so do not reword it: that would change
+   * the size of snapshots, and with it how stored schedules replay.
+   */
   readonly reason?: string;
   /** Not `ok`, but perhaps it took effect before: nobody remembers. */
   readonly uncertain?: true;

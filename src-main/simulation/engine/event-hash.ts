@@ -24,7 +24,11 @@ const PROSE_FIELDS: ReadonlySet<string> = new Set([
   'until',
   'text',
   'step',
+  'shape',
 ]);
+
+/** Records that may contain such fields. */
+const NESTED_FIELDS: ReadonlySet<string> = new Set(['command', 'fault', 'parameters']);
 
 export function hashEvent(
   hash: ContentHash,
@@ -95,10 +99,6 @@ function hashPayload(hash: ContentHash, event: EventPayload): void {
       hash.text(event.timer);
       hash.number(event.lateNs);
       return;
-    case 'operator':
-      hashFields(hash, { ...event, command: undefined });
-      hashFields(hash, event.command);
-      return;
     case 'process-exited':
       // This reason is a code.
       hash.text(event.reason);
@@ -146,6 +146,8 @@ function hashFields(hash: ContentHash, record: object): void {
     const value = fields[field];
     if (value === undefined) continue;
     hash.text(field);
-    if (!PROSE_FIELDS.has(field)) hash.value(value);
+    if (PROSE_FIELDS.has(field)) continue;
+    if (NESTED_FIELDS.has(field) && typeof value === 'object' && value !== null) hashFields(hash, value);
+    else hash.value(value);
   }
 }
