@@ -1,4 +1,5 @@
 /** Lets the lab do an exercise in place of a person, in virtual time, and grades what it did. */
+import { invariant } from '../consensus/invariant.ts';
 import type { ProtocolId } from '../consensus/protocols.ts';
 import { assertRunsHere, beginningOf } from '../scenarios/beginning.ts';
 import { firstNodes } from '../scenarios/header.ts';
@@ -6,7 +7,6 @@ import type { Engine } from '../scenarios/judge.ts';
 import { StagedRun, type StagedPlan } from '../scenarios/staged-run.ts';
 import { FileError } from '../scenarios/text-file.ts';
 import type { TraceEvent } from '../trace/model/events.ts';
-import { isChange } from '../trace/model/reducer.ts';
 import { compareEvents } from '../trace/recorder/spool-folder.ts';
 import { drawnFrom, furtherPlay, type Exercise } from './exercise.ts';
 import { playOf } from './exercise-scenario.ts';
@@ -82,16 +82,20 @@ export function playedOf(
 
 /**
  * Plays in the simulation without writing a trace, which is several times faster. The result equals that of `playRecorded`: the plan is the
- * same, and the grader gets the events that a trace would return, in the order of a trace.
+ * same, the grader skips the events that the query `changes` leaves out, and the simulation emits events in the order of a trace.
  */
 export const playSimulated: Player = async (exercise, part, seed) => {
   const plan = planOf(exercise, part, seed, 'simulation');
-  const events: TraceEvent[] = [];
-  const run = new StagedRun({ ...plan, nodes: firstNodes(plan.scenario.cluster.nodes) }, (event) => {
-    if (isChange(event.kind)) events.push(event);
+  const grader = new Grader(exercise);
+  const nodes = firstNodes(plan.scenario.cluster.nodes);
+  let last: TraceEvent | undefined;
+  let isInOrder = true;
+  const run = new StagedRun({ ...plan, nodes }, (event) => {
+    if (last !== undefined && compareEvents(last, event) > 0) isInOrder = false;
+    last = event;
+    grader.take(event);
   });
   const { performed } = await run.perform();
-  const grader = new Grader(exercise);
-  for (const event of events.sort(compareEvents)) grader.take(event);
+  invariant(isInOrder, 'the simulation emits events in the order of a trace');
   return playedOf(grader, part, performed.failure);
 };

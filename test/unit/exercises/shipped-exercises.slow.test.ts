@@ -12,7 +12,9 @@ describe('shipped exercises', () => {
     async (_, exercise) => {
       // Each seed brings another of its bugs.
       const seeds = exercise.bugs?.map((_, at) => at) ?? sized([3], [3, 4]);
-      const { problems, solution, bonus, decoys } = await prove(exercise, seeds);
+      // The run in which nobody acts lasts twice `minutes` and takes most of the time, so only the campaign runs all of it.
+      const minutes = sized(2, exercise.minutes);
+      const { problems, solution, bonus, decoys } = await prove({ ...exercise, minutes }, seeds);
       expect(problems).toEqual([]);
       expect(solution).toMatchObject({ runs: seeds.length, solved: seeds.length });
       const hasBonus = exercise.objectives.some((one) => one.bonus);
