@@ -167,6 +167,19 @@ describe('a trace of version 2 whose recorder is at work', () => {
   });
 });
 
+describe('a trace of version 6', () => {
+  it('opens with its coverage and the times at which the nodes applied and lifted its fault', () => {
+    copyFileSync(join(GOLDEN, 'v6.qlab'), file);
+    const trace = openTrace(file);
+    expect(trace.query('info', {}).coverage).toMatchObject({ clients: 'full', times: 'exact' });
+    expect(trace.query('faults', {}).faults).toMatchObject([
+      { appliedNs: 1_688_752_903, liftedNs: 2_183_010_812 },
+    ]);
+    trace.close();
+    expect(expectSqlToAgree(file)).toMatchObject([{ from_ns: 1_690_431_612, to_ns: 2_138_041_355 }]);
+  });
+});
+
 describe('a trace of version 5', () => {
   it('whose leader was paused in the nanosecond of its election gets the right leaderless time, and keeps its events', () => {
     copyFileSync(join(GOLDEN, 'v5.qlab'), file);
