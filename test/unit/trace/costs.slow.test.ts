@@ -185,10 +185,12 @@ describe('What agreement cost without a leader', () => {
     const trace = openDatabase(file, { readonly: true });
     const measured = readFromTrace(trace, [...Object.values(measures), 'outage']);
     trace.close();
-    for (const [figure, measure] of Object.entries({ ...measures, downtimeMs: 'outage' }))
+    for (const [figure, measure] of Object.entries(measures))
       expect(costs[figure as keyof RunCosts], measure).toBeCloseTo(Number(measured[measure]), 6);
     expect(costs.slotsRecovered).toBeGreaterThan(0);
     expect(costs.downtimeMs).toBeGreaterThan(0);
+    // The clients pause between operations, and that time is not downtime.
+    expect(costs.downtimeMs).toBeLessThan(Number(measured['outage']));
     expect(costs).toMatchObject({ changeMessages: null, changeBytes: null });
   });
 });

@@ -1,17 +1,18 @@
 /** Costs that elections tell elsewhere: where nobody leads, the last fault and each slot tell them. */
 import type { Nanoseconds } from '../../model/events.ts';
 import type { RunCosts } from '../../model/figures.ts';
+import type { Stretch } from '../../model/stretches.ts';
 import type { TraceConnection } from '../connection.ts';
 
 export function leaderlessCosts(
   trace: TraceConnection,
   endNs: Nanoseconds,
 ): Pick<RunCosts, 'downtimeMs' | 'slotsRecovered' | 'noOps'> {
-  return { downtimeMs: outage(trace, endNs), slotsRecovered: adopted(trace, endNs), noOps: 0 };
+  return { downtimeMs: downtime(trace, endNs), slotsRecovered: adopted(trace, endNs), noOps: 0 };
 }
 
-/** From the last fault until a client was served that came after it. */
-function outage(trace: TraceConnection, endNs: Nanoseconds): number | null {
+/** How long operations were in flight between the last fault and the first acknowledgement of an operation that was invoked after it. */
+function downtime(trace: TraceConnection, endNs: Nanoseconds): number | null {
   const faultNs = trace
     .statement(
       `SELECT max(at_ns) FROM event INDEXED BY event_by_kind WHERE kind = 'fault-started' AND at_ns <= ?`,
@@ -26,7 +27,20 @@ function outage(trace: TraceConnection, endNs: Nanoseconds): number | null {
     )
     .pluck()
     .get({ faultNs, endNs }) as Nanoseconds | null;
-  return servedNs === null ? null : (servedNs - faultNs) / 1e6;
+  if (servedNs === null) return null;
+  const inFlight = trace
+    .statement(
+      `SELECT invoked_ns AS fromNs, min(completed_ns, @servedNs) AS toNs FROM operation INDEXED BY operation_by_completion
+      WHERE completed_ns >= @faultNs AND invoked_ns < @servedNs ORDER BY invoked_ns`,
+    )
+    .all({ faultNs, servedNs }) as Stretch[];
+  let waitedNs = 0;
+  let countedToNs = faultNs;
+  for (const { fromNs, toNs } of inFlight) {
+    waitedNs += Math.max(0, toNs - Math.max(fromNs, countedToNs));
+    countedToNs = Math.max(countedToNs, toNs);
+  }
+  return waitedNs / 1e6;
 }
 
 /** Slots in which a server proposed what another one had begun. */
