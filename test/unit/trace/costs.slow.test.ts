@@ -185,13 +185,17 @@ describe('What agreement cost without a leader', () => {
     const trace = openDatabase(file, { readonly: true });
     const measured = readFromTrace(trace, [...Object.values(measures), 'outage']);
     trace.close();
-    for (const [figure, measure] of Object.entries(measures))
+    for (const [figure, measure] of Object.entries({ ...measures, downtimeMs: 'outage' }))
       expect(costs[figure as keyof RunCosts], measure).toBeCloseTo(Number(measured[measure]), 6);
     expect(costs.slotsRecovered).toBeGreaterThan(0);
     expect(costs.downtimeMs).toBeGreaterThan(0);
-    // The clients pause between operations, and that time is not downtime.
-    expect(costs.downtimeMs).toBeLessThan(Number(measured['outage']));
     expect(costs).toMatchObject({ changeMessages: null, changeBytes: null });
+
+    // This client is idle when the node is killed, and for most of the time until its next write.
+    const slow = { ...rivals, clients: [writer('c1', 3, 900)], protocol: 'basic-paxos', options } as const;
+    const { downtimeMs } = (await costsOf(slow)).costs;
+    expect(downtimeMs).toBeGreaterThan(0);
+    expect(downtimeMs).toBeLessThan(400);
   });
 });
 
