@@ -159,6 +159,8 @@ export interface ForkAnswer {
   same: string;
   /** What was there at the moment and is not in the new run, a sentence each. */
   notRestored: string[];
+  /** Why a simulated run was restored on real processes instead of replayed. */
+  replayMismatch?: string;
 }
 
 /** A run once more, with something else. What is left out is as it was. */

@@ -15,9 +15,12 @@ import {
   idleScenario,
   prepareFork,
   replayOf,
+  replayOrRestore,
   type Moment,
+  type PreparedFork,
   type Replay,
 } from '../scenarios/fork.ts';
+import { scenarioOfActions } from '../scenarios/forking/scenario-of-actions.ts';
 import { changesOf } from '../scenarios/options.ts';
 import type { OptionOverrides } from '../scenarios/options-schema.ts';
 import type { MetExpectation } from '../scenarios/performing/met.ts';
@@ -30,7 +33,6 @@ import { inRunFolder } from '../lab/run-folder.ts';
 import type { OptionChanges } from '../consensus/protocols.ts';
 import { readActions } from '../simulation/schedule/read.ts';
 import type { Action, Schedule } from '../simulation/schedule/schedule.ts';
-import type { WorkloadAsked } from '../trace/model/workload.ts';
 import { interruptible } from './interruptible.ts';
 import { addOptionFlag, readOptionFlags } from './option-flag.ts';
 import { print, printJson, progress, UsageError, wholeNumber } from './output.ts';
@@ -59,6 +61,8 @@ interface Report {
   readonly notRestored: readonly string[];
   /** What was found to be the same, in a sentence. */
   readonly same: string;
+  /** Why a simulated run was restored on real processes instead of replayed. */
+  readonly replayMismatch?: string;
   readonly [field: string]: unknown;
 }
 
@@ -96,9 +100,7 @@ async function fork(file: string, flags: ForkFlags): Promise<number> {
     const asked = { flags, forNs, seed, options, reaper };
     const report = await (replay === undefined
       ? onProcesses(moment, asked)
-      : replay.kind === 'schedule'
-        ? inSimulation(moment, replay.schedule, asked)
-        : ofScenario(moment, replay, asked));
+      : ofSimulated(moment, replay, asked));
     if (flags.json) printJson(report);
     else print(describe(report));
     return report.ok ? 0 : 1;
@@ -145,16 +147,35 @@ function engineOf(engine: string | undefined, { info, traceFile }: Moment): Repl
   if (engine !== undefined && engine !== 'simulation')
     throw new UsageError(`There is no engine "${engine}"; there are process and simulation.`);
   const replay = replayOf(info);
-  if (replay === undefined && (engine === 'simulation' || info.profile === 'simulation'))
+  if (replay === undefined && engine === 'simulation')
     throw new UsageError(
       `${traceFile} holds neither a schedule nor a simulated scenario that could be replayed. Fork it on processes with --engine process.`,
     );
   return replay;
 }
 
-async function inSimulation(moment: Moment, schedule: Schedule, asked: Asked): Promise<Report> {
+function ofSimulated(moment: Moment, replay: Replay, asked: Asked): Promise<Report> {
+  const { scenario: file } = asked.flags;
+  const actions = replay.kind === 'schedule' && file !== undefined ? actionsOf(file) : undefined;
+  return replayOrRestore(
+    () =>
+      replay.kind === 'schedule'
+        ? inSimulation(moment, replay.schedule, asked, actions)
+        : ofScenario(moment, replay, asked),
+    async (replayMismatch) => {
+      progress(replayMismatch);
+      return { ...(await onProcesses(moment, asked, actions)), sameEvents: 0, replayMismatch };
+    },
+  );
+}
+
+async function inSimulation(
+  moment: Moment,
+  schedule: Schedule,
+  asked: Asked,
+  actions: readonly Action[] | undefined,
+): Promise<Report> {
   const { flags, forNs, seed, options, reaper } = asked;
-  const actions = flags.scenario === undefined ? undefined : actionsOf(flags.scenario);
   const continuation = {
     ...(options === undefined ? {} : { options: options as OptionChanges }),
     ...(actions === undefined ? {} : { actions }),
@@ -228,10 +249,13 @@ function actionsOf(file: string): Action[] {
   }
 }
 
-async function onProcesses(moment: Moment, asked: Asked): Promise<Report> {
+/** @param actions the contents of `--scenario`, if that file is a list of actions */
+async function onProcesses(moment: Moment, asked: Asked, actions?: readonly Action[]): Promise<Report> {
   const { flags, forNs, seed, options, reaper } = asked;
   const given =
-    flags.scenario === undefined ? undefined : { ...readScenario(flags.scenario), file: flags.scenario };
+    flags.scenario === undefined || actions !== undefined
+      ? undefined
+      : { ...readScenario(flags.scenario), file: flags.scenario };
   if (given !== undefined) assertRunsHere(given.scenario, given);
   let place: RunPlace | undefined;
   const prepared = await prepareFork(
@@ -253,13 +277,16 @@ async function onProcesses(moment: Moment, asked: Asked): Promise<Report> {
   if (place === undefined) throw new Error('the disks were written nowhere');
   const { folder, traceFile } = place;
   const { fork: start, header } = prepared;
-  const scenario = given?.scenario ?? waiting(prepared.header.title, start.restoration.workload, forNs);
   const ended = new AbortController();
   const interrupt = (): void => ended.abort();
   const timer = given === undefined || forNs === undefined ? undefined : setTimeout(interrupt, forNs / 1e6);
   process.on('SIGINT', interrupt);
   let same: readonly string[] = [];
   try {
+    const scenario =
+      actions === undefined
+        ? (given?.scenario ?? waiting(prepared, forNs))
+        : scenarioOfActions(actions, prepared, forNs);
     const result = await runScenario({
       ...prepared,
       scenario,
@@ -295,8 +322,15 @@ async function onProcesses(moment: Moment, asked: Asked): Promise<Report> {
 }
 
 /** Clients do what they did, and nothing else happens. */
-function waiting(title: string, workload: WorkloadAsked, forNs: number | undefined): Scenario {
-  return parseScenario('fork', idleScenario(title, workload, forNs === undefined ? FOR_MS : forNs / 1e6));
+function waiting({ header, fork }: PreparedFork, forNs: number | undefined): Scenario {
+  const { workload, nodes } = fork.restoration;
+  const idle = parseScenario(
+    'fork',
+    idleScenario(header.title, workload, forNs === undefined ? FOR_MS : forNs / 1e6),
+  );
+  // Without a majority no leader is elected, so waiting for one would only time out.
+  const awaitLeader = nodes.filter(({ status }) => status === 'running').length > nodes.length / 2;
+  return { ...idle, cluster: { ...idle.cluster, awaitLeader } };
 }
 
 function originOf({ info, atNs }: Moment): Report['forkedFrom'] {
@@ -314,6 +348,7 @@ function describe({ engine, runId, trace, forkedFrom, same, notRestored, ...rest
   const unmet = ((rest['expectations'] ?? []) as readonly MetExpectation[]).filter(({ met }) => !met);
   return [
     `Run ${runId}, on ${engine === 'process' ? 'processes' : 'a simulation'}, from ${(forkedFrom.atNs / 1e9).toFixed(3)} s of "${forkedFrom.title}" on`,
+    ...(rest.replayMismatch === undefined ? [] : ['Not replayed: the state was restored from the trace.']),
     same,
     ...(notRestored.length === 0 ? [] : ['Not restored:']),
     ...notRestored.map((sentence) => `  ${sentence}`),

@@ -2,6 +2,7 @@
 import { existsSync, rmSync } from 'node:fs';
 import type { ForkAnswer, ForkAsked, RunId } from '../api/contract.ts';
 import type { Reaper } from '../cluster/reaper.ts';
+import { reasonOf } from '../runtime/reason.ts';
 import {
   describeCommitted,
   describeReplayed,
@@ -10,6 +11,7 @@ import {
   idleScenario,
   prepareFork,
   replayOf,
+  replayOrRestore,
   type Moment,
   type Replay,
 } from '../scenarios/fork.ts';
@@ -30,9 +32,18 @@ export async function forkRun(runs: Runs, reaper: Reaper, asked: ForkAsked): Pro
   const atNs = info.status === 'recording' ? Math.min(asked.atNs, info.durationNs) : asked.atNs;
   const moment: Moment = { traceFile, info: { ...info, title }, atNs };
   const replay = replayOf(info);
-  return replay === undefined
-    ? onProcesses(runs, reaper, moment, asked)
-    : inSimulation(runs, reaper, moment, replay, asked);
+  if (replay === undefined) return onProcesses(runs, reaper, moment, asked);
+  return replayOrRestore(
+    () => inSimulation(runs, reaper, moment, replay, asked),
+    async (replayMismatch) => {
+      const answer = await onProcesses(runs, reaper, moment, asked).catch((error: unknown) => {
+        throw new Error(`The run cannot be replayed, and restoring its state failed. ${reasonOf(error)}`, {
+          cause: error,
+        });
+      });
+      return { ...answer, replayMismatch };
+    },
+  );
 }
 
 /** The trace of a run, live or saved, and what it says of itself. Rejects while another run is live. */

@@ -1,6 +1,6 @@
 /**
  * Goes on from a moment of a recorded run. A simulated run is replayed up to there and goes on in virtual time; a run of processes gets
- * a new cluster on disks that hold what its nodes' disks held.
+ * a new cluster on disks that hold what its nodes' disks held. So does a simulated run whose replay does not match its trace.
  */
 import { mkdirSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
@@ -13,6 +13,7 @@ import { commandText } from '../runtime/started-as.ts';
 import { plantedBugsOf, type PlantedBug } from '../node/planted-bugs.ts';
 import { forkSchedule, type Continuation } from '../simulation/fork/fork-schedule.ts';
 import type { ForkedSimulation } from '../simulation/fork/fork-request.ts';
+import { ReplayMismatch } from '../simulation/fork/same-prefix.ts';
 import { readSchedule } from '../simulation/schedule/read.ts';
 import type { Schedule } from '../simulation/schedule/schedule.ts';
 import { capital } from '../trace/model/protocol-words.ts';
@@ -57,6 +58,25 @@ export function replayOf({ title, profile, scenario, simulated }: TraceInfo): Re
   } catch (error) {
     throw new ForkRefused(
       `The run "${title}" was simulated, and its trace holds nothing that could be replayed (${(error as Error).message.replace(/\.$/, '')}). On a command line, "${commandText('fork --engine process')}" starts a new cluster from it.`,
+    );
+  }
+}
+
+/**
+ * Forks by replay. If the replay does not match the trace, forks by restoring the nodes' state instead.
+ *
+ * @param restore receives sentences for the user that say why the run was not replayed
+ */
+export async function replayOrRestore<T>(
+  replay: () => Promise<T>,
+  restore: (replayMismatch: string) => Promise<T>,
+): Promise<T> {
+  try {
+    return await replay();
+  } catch (error) {
+    if (!(error instanceof ReplayMismatch)) throw error;
+    return restore(
+      `${error.message} The fork therefore restores the state of the nodes from the trace and runs on real processes. Steps and faults that the first run had planned for later are not performed.`,
     );
   }
 }
@@ -193,6 +213,7 @@ async function askForker(
   const making = path.join(scratch.folder, path.basename(file));
   try {
     const answer = await answerOf({ ...request, file: making }, reaper, ended, signal);
+    if (answer.kind === 'refused' && answer.isMismatch) throw new ReplayMismatch(answer.error);
     if (answer.kind === 'refused') return { ...answer, error: answer.error.replaceAll(making, file) };
     removeSideFiles(file);
     renameSync(making, file);

@@ -47,6 +47,9 @@ export interface StagedFork {
   readonly forMs?: number;
 }
 
+/** The scenario ended before the moment of a fork. */
+export class EndedBeforeFork extends RangeError {}
+
 /** Whoever performs now. */
 interface Part {
   readonly scenario: Scenario;
@@ -122,7 +125,7 @@ export class StagedRun {
     const part = this.#part;
     if (part === undefined) throw new Error('nobody performs');
     if (this.#forked < forks.length)
-      throw new RangeError(
+      throw new EndedBeforeFork(
         `The scenario was over at ${(this.cluster.nowNs / 1e9).toFixed(3)} s. Fork the run before that.`,
       );
     const performed = await part.performing;

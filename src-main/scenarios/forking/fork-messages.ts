@@ -30,4 +30,4 @@ export type FromForker =
   | { kind: 'forked'; result: ForkedSimulation }
   | { kind: 'scenario-forked'; result: ForkedScenario }
   | { kind: 'simulated'; result: ScenarioResult | null }
-  | { kind: 'refused'; error: string };
+  | { kind: 'refused'; error: string; isMismatch: boolean };

@@ -3,13 +3,13 @@ import path from 'node:path';
 import { z } from 'zod';
 import { protocolNamed, type ProtocolOptions } from '../../consensus/protocols.ts';
 import { PLANTED_BUGS } from '../../node/planted-bugs.ts';
-import { demandSamePrefix } from '../../simulation/fork/same-prefix.ts';
+import { demandSamePrefix, ReplayMismatch } from '../../simulation/fork/same-prefix.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import { TraceConnection } from '../../trace/reader/connection.ts';
 import { optionsSchema } from '../options-schema.ts';
 import { judgeSimulated, recordSimulated } from '../run-simulated.ts';
 import { readKeptScenario } from '../scenario.ts';
-import type { StagedFork } from '../staged-run.ts';
+import { EndedBeforeFork, type StagedFork } from '../staged-run.ts';
 import { withBug } from '../with-bug.ts';
 import type { ForkedScenario, ForkScenario } from './fork-messages.ts';
 
@@ -19,16 +19,30 @@ export async function forkScenario(request: ForkScenario): Promise<ForkedScenari
   const { atNs } = fork.from;
   const { bug: planted, ...recorded } = header.options as ProtocolOptions & { readonly bug?: string };
   const bug = PLANTED_BUGS.find((known) => known === planted);
-  const run = await recordSimulated({
+  const plan = {
     scenario: withBug(readKeptScenario(traceFile, header.scenario ?? ''), bug ?? 'none'),
     options: protocolNamed(header.protocol).options.resolve(recorded),
-    forks: [...forksBefore(traceFile, atNs), fork],
     ...{ header, folder: path.dirname(file), traceFile: file },
     ...(bug === undefined ? {} : { bug }),
     ...(forMs === undefined ? {} : { forMs }),
+  };
+  const earlier = forksBefore(traceFile, atNs);
+  const run = await recordSimulated({ ...plan, forks: [...earlier, fork] }).catch(async (error: unknown) => {
+    if (error instanceof EndedBeforeFork) {
+      // Either the recorded run had ended too, or the replay took another course. Only a trace of the replay shows which.
+      await recordSimulated({ ...plan, forks: earlier }).catch(asMismatch);
+      demandSamePrefix(traceFile, file, atNs);
+    }
+    throw error;
   });
   const sameEvents = demandSamePrefix(traceFile, file, atNs);
   return { sameEvents, result: await judgeSimulated(run) };
+}
+
+/** The recorded run reached every fork that its trace lists. */
+function asMismatch(error: unknown): never {
+  if (!(error instanceof EndedBeforeFork)) throw error;
+  throw new ReplayMismatch('The replay ends earlier than the trace.', { cause: error });
 }
 
 const forkForm = z.strictObject({

@@ -1,6 +1,7 @@
 /** Entry of the process that simulates runs for the lab: forks of one, or one anew. */
 import { answerOnce } from '../../runtime/forked.ts';
 import { forkTrace } from '../../simulation/fork/fork-trace.ts';
+import { ReplayMismatch } from '../../simulation/fork/same-prefix.ts';
 import type { FromForker, ToForker } from './fork-messages.ts';
 import { forkScenario } from './fork-scenario.ts';
 import { simulateAnew } from './simulate-anew.ts';
@@ -12,5 +13,5 @@ answerOnce<ToForker, FromForker>(
       ? { kind: 'forked', result: await forkTrace(request) }
       : { kind: 'scenario-forked', result: await forkScenario(request) };
   },
-  (error) => ({ kind: 'refused', error }),
+  (error, thrown) => ({ kind: 'refused', error, isMismatch: thrown instanceof ReplayMismatch }),
 );

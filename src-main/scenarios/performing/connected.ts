@@ -6,13 +6,21 @@ import type { NodeState } from '../../trace/model/state.ts';
  * beginning, or only learn on a new disk, and a majority is enough.
  */
 export function canAllPropose(nodes: readonly NodeState[]): boolean {
-  const present = nodes.filter(
-    ({ status, role }) => status !== 'killed' && status !== 'paused' && role !== 'learner',
-  );
+  const present = nodes.filter((node) => !startsInactive(node) && node.role !== 'learner');
   return (
     present.length > nodes.length / 2 &&
     present.every((node) => node.role === 'proposer' && isConnected(node, nodes))
   );
+}
+
+/** Whether every node that is meant to run at the start is up and connected. */
+export function areAllConnected(nodes: readonly NodeState[]): boolean {
+  return nodes.every((node) => startsInactive(node) || isConnected(node, nodes));
+}
+
+/** In a fork, a node may be down or paused from the start. */
+function startsInactive({ status }: NodeState): boolean {
+  return status === 'killed' || status === 'paused';
 }
 
 /**

@@ -8,7 +8,7 @@ import type { Rest } from '../language/amounts.ts';
 import { isExpectedUnder, isOfTheWhole, type Expectation } from '../language/expectation.ts';
 import { areLeftOpen, callIn, doAnExercise, type RepeatBlock, type ScenarioStep } from '../language/step.ts';
 import { sinceNow, type Since } from './conditions.ts';
-import { canAllPropose, isConnected } from './connected.ts';
+import { areAllConnected, canAllPropose } from './connected.ts';
 import { describeStep } from './describe-step.ts';
 import { leaderOf, type Watched } from '../../control/live-state.ts';
 import type { MetExpectation } from './met.ts';
@@ -101,7 +101,7 @@ class Performance {
       (seen) =>
         awaitLeader
           ? (leaderOf(seen) ?? (canAllPropose(seen.state.nodes) || undefined))
-          : seen.state.nodes.every((node, _, nodes) => isConnected(node, nodes)) || undefined,
+          : areAllConnected(seen.state.nodes) || undefined,
       FIRST_LEADER_MS_MAX,
       this.#play.signal,
     );

@@ -1,5 +1,5 @@
 /** How a schedule is forked, and what came of it. */
-import type { EventId, Nanoseconds } from '../../trace/model/events.ts';
+import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { RunHeader } from '../../trace/trace-messages.ts';
 import type { Schedule } from '../schedule/schedule.ts';
 
@@ -22,11 +22,4 @@ export interface ForkedSimulation {
   endedNs: Nanoseconds;
   /** The rule that broke after the moment; null: none did. */
   finding: { rule: string; text: string } | null;
-}
-
-/** Where the replay is not what was recorded. */
-export interface Deviation {
-  event: EventId;
-  recorded: boolean;
-  replayed: boolean;
 }

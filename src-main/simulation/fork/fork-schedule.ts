@@ -19,7 +19,7 @@ export interface Continuation {
 }
 
 /** How long a fork goes on after the last of its actions, unless told. */
-const AFTERWARDS_NS = 2e9;
+export const AFTERWARDS_NS = 2e9;
 
 /** @throws RangeError with a sentence that says why it cannot go on like that */
 export function forkSchedule(schedule: Schedule, from: ForkOrigin, continuation: Continuation): Schedule {

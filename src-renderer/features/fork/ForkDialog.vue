@@ -89,6 +89,7 @@ const lost = computed(() =>
     @close="fork.close()"
   >
     <template #description>{{ fork.answer?.same }}</template>
+    <p v-if="fork.answer?.replayMismatch" class="mb-3">{{ fork.answer.replayMismatch }}</p>
     <section v-if="fork.answer && fork.answer.notRestored.length > 0" class="mb-3">
       <h3 class="mb-1 text-t2">Could not be restored</h3>
       <ul class="list-disc space-y-1 pl-5">

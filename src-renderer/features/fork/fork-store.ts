@@ -88,7 +88,7 @@ export const useForkStore = defineStore('fork', () => {
       const forked = await bridge.call('forkRun', { ...asked(wanted), ...settings.recording });
       draft.value = null;
       answer.value = forked;
-      announcer.announce(forked.same);
+      announcer.announce(`${forked.replayMismatch ?? ''} ${forked.same}`.trim());
       await place.go({
         runId: forked.runId,
         view: forked.live ? 'cluster' : 'timeline',

@@ -158,6 +158,6 @@ describe('a trace of a simulation', () => {
     const forked = forkSchedule(schedule, from(atNs), {});
     await expect(
       forkTrace({ kind: 'fork', traceFile, atNs, schedule: forked, header: header(schedule), file }),
-    ).rejects.toThrow(/The replay does not give what .*other\.qlab holds: \w+\/\d+\/\d+ was/);
+    ).rejects.toThrow(/The replay differs from the trace at event \w+\/\d+\/\d+/);
   });
 });
