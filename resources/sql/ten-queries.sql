@@ -37,7 +37,7 @@ SELECT source AS node, count(*) AS writes, round(avg(json_extract(body, '$.tookN
 FROM event WHERE kind = 'persist-completed' GROUP BY source ORDER BY source;
 
 -- Which entries stood in which log when the newest fault began:
-WITH fault_at AS (SELECT max(from_ns) AS at_ns FROM fault)
+WITH fault_at AS MATERIALIZED (SELECT max(from_ns) AS at_ns FROM fault)
 SELECT term, min(first) AS first, max(last) AS last, node FROM entry, fault_at
 WHERE from_ns <= at_ns AND (to_ns IS NULL OR to_ns > at_ns) GROUP BY node, term ORDER BY term, node;
 

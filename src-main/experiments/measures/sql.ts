@@ -36,11 +36,11 @@ WHERE lost_ns IS NOT NULL`,
   `WITH contested AS (
   SELECT term, count(DISTINCT source) AS candidates FROM trial
   WHERE kind = 'role' AND body ->> '$.to' = 'candidate' GROUP BY term
-)
+),
+won AS MATERIALIZED (SELECT term, (SELECT coalesce(max(term), 0) FROM election WHERE term < r.term) AS earlier FROM replacing r)
 SELECT count(c.term) AS termsWithoutLeader, count(c.term) FILTER (WHERE c.candidates > 1) AS splitVotes
-FROM replacing r
-LEFT JOIN contested c ON c.term > (SELECT coalesce(max(term), 0) FROM election WHERE term < r.term) AND c.term < r.term
-GROUP BY r.term`,
+FROM won LEFT JOIN contested c ON c.term > won.earlier AND c.term < won.term
+GROUP BY won.term`,
   `WITH written AS (
   SELECT o.completed_ns, o.invoked_ns - coalesce(e.body ->> '$.waitedNs', 0) AS due_ns
   FROM operation o LEFT JOIN event e ON e.kind = 'invoke' AND e.at_ns = o.invoked_ns AND e.body ->> '$.operation' = o.id
@@ -69,10 +69,10 @@ written AS (
   WHERE a.kind IN ('append', 'accept') AND o.call <> 'get' AND o.outcome = 'ok'
 )
 SELECT count(*) AS lostWrites FROM (
-  SELECT max(log_index <= compacted OR EXISTS (
-    SELECT 1 FROM entry e INDEXED BY entry_by_end
-    WHERE e.node = leader AND log_index BETWEEN e.first AND e.last AND e.term = w.term AND e.to_ns IS NULL
-  )) AS is_kept
+  SELECT max(log_index <= compacted OR coalesce((
+    SELECT e.last >= log_index AND e.term = w.term FROM entry e INDEXED BY entry_open
+    WHERE e.node = leader AND e.first <= log_index AND e.to_ns IS NULL ORDER BY e.first DESC LIMIT 1
+  ), 0)) AS is_kept
   FROM written w, holder GROUP BY w.id
 ) WHERE NOT is_kept`,
   `WITH done AS (
@@ -101,25 +101,31 @@ FROM trial WHERE kind IN ('role', 'ballot', 'commit')`,
   `SELECT count(DISTINCT proposed.source) AS proposers FROM trial proposed, json_each(proposed.body, '$.entries') created
 JOIN operation o ON o.id = created.value ->> '$.id' AND o.log_index = (proposed.body ->> '$.first') + created.key
 WHERE proposed.kind IN ('append', 'accept') AND o.outcome = 'ok'`,
-  `WITH stood AS (
+  `WITH RECURSIVE stood AS MATERIALIZED (
   SELECT e.leader, max(t.at_ns) AS at_ns FROM replacing e
   JOIN trial t ON t.kind = 'role' AND t.source = e.leader AND t.term = e.term AND t.body ->> '$.to' = 'candidate'
   GROUP BY e.number
 ),
-known AS (
+known AS MATERIALIZED (
   SELECT stood.*, t.source AS teller, max(t.body ->> '$.to') AS committed FROM stood JOIN trial t ON t.kind = 'commit' AND t.at_ns < stood.at_ns
   GROUP BY stood.leader
 ),
-held AS (
+held AS MATERIALIZED (
   SELECT known.*, (
     SELECT coalesce(max(iif(kind = 'compact', body ->> '$.to', body ->> '$.index')), 0) FROM trial t
     WHERE t.source = leader AND t.at_ns < known.at_ns AND (kind = 'compact' OR (kind = 'snapshot' AND body ->> '$.stage' = 'installed'))
   ) AS compacted FROM known
+),
+logged AS (
+  SELECT node, term, max(first, compacted + 1) AS at_index, min(last, committed) AS last FROM held CROSS JOIN entry
+  WHERE node IN (leader, teller) AND first <= committed AND last > compacted AND compacted < committed
+    AND from_ns < at_ns AND coalesce(to_ns, 9e15) >= at_ns
+  UNION ALL SELECT node, term, at_index + 1, last FROM logged WHERE at_index < last
 )
 SELECT committed - min(committed, compacted) - (
-  SELECT coalesce(sum(max(0, min(own.last, its.last, committed) - max(own.first, its.first, compacted + 1) + 1)), 0)
-  FROM entry own JOIN entry its ON its.node = teller AND its.term = own.term AND its.last >= own.first AND its.first <= own.last
-  WHERE own.node = leader AND own.from_ns < at_ns AND coalesce(own.to_ns, 9e15) >= at_ns AND its.from_ns < at_ns AND coalesce(its.to_ns, 9e15) >= at_ns
+  SELECT count(*) FROM (
+    SELECT at_index, term FROM logged, held WHERE node = leader INTERSECT SELECT at_index, term FROM logged, held WHERE node = teller
+  )
 ) AS electedBehind
 FROM held`,
   `SELECT
@@ -167,13 +173,18 @@ SELECT min(trips) FILTER (WHERE what = 'election') AS electionRoundTrips,
   min(trips) FILTER (WHERE what = 'recovery') AS recoveryRoundTrips,
   min(trips) FILTER (WHERE what = 'commit' AND share >= 0.5) AS commitRoundTrips
 FROM counted`,
-  `WITH down AS (
-  SELECT node, from_ns, coalesce(to_ns, 9e15) AS to_ns FROM lane WHERE status IN ('killed', 'stopped', 'failed')
+  `WITH down AS MATERIALIZED (
+  SELECT from_ns, coalesce(to_ns, 9e15) AS to_ns FROM lane WHERE status IN ('killed', 'stopped', 'failed')
+),
+first_write AS MATERIALIZED (
+  SELECT since_ns, (
+    SELECT completed_ns FROM operation INDEXED BY operation_by_completion
+    WHERE completed_ns >= since_ns AND invoked_ns >= since_ns AND call <> 'get' AND outcome = 'ok' ORDER BY completed_ns LIMIT 1
+  ) AS completed_ns
+  FROM (SELECT 0 AS since_ns UNION SELECT from_ns FROM down)
 )
-SELECT max(servers) AS toleratedFailures FROM (
-  SELECT (SELECT count(*) FROM down d WHERE d.from_ns <= o.invoked_ns AND d.to_ns >= o.completed_ns) AS servers
-  FROM operation o WHERE o.call <> 'get' AND o.outcome = 'ok'
-)`,
+SELECT max((SELECT count(*) FROM down WHERE from_ns <= since_ns AND to_ns >= completed_ns)) AS toleratedFailures
+FROM first_write WHERE completed_ns IS NOT NULL`,
   `WITH back AS (
   SELECT max(at_ns) AS at_ns FROM trial
   WHERE kind = 'fault-ended' OR (kind = 'process-spawned' AND body ->> '$.of' > 1) OR kind = 'process-resumed'
@@ -188,12 +199,16 @@ SELECT iif(count(there.at_ns) = count(*), max(0, max(there.at_ns) - goal.at_ns) 
 FROM goal JOIN trial_time JOIN lane ON lane.status IN ('starting', 'running') AND from_ns <= end_ns AND coalesce(to_ns, 9e15) > end_ns
 LEFT JOIN there ON there.source = lane.node
 WHERE goal.entry IS NOT NULL`,
-  `WITH given AS (
-  SELECT at_ns, body ->> '$.index' AS at_index FROM trial WHERE kind = 'answer' AND body ->> '$.read' = 'stale' AND body ->> '$.outcome' = 'ok'
+  `WITH seen AS (
+  SELECT kind, at_ns, iif(kind = 'commit', body ->> '$.to', body ->> '$.index') AS at_index FROM trial
+  WHERE kind IN ('commit', 'answer') AND (kind = 'commit' OR (body ->> '$.read' = 'stale' AND body ->> '$.outcome' = 'ok'))
+),
+outdated AS (
+  SELECT kind, at_ns, min(at_ns) FILTER (WHERE kind = 'commit') OVER (
+    ORDER BY at_index DESC NULLS FIRST, kind = 'commit' ROWS UNBOUNDED PRECEDING
+  ) AS since_ns FROM seen
 )
-SELECT max(max(0, given.at_ns - coalesce((
-  SELECT min(c.at_ns) FROM trial c WHERE c.kind = 'commit' AND c.body ->> '$.to' > given.at_index
-), given.at_ns))) / 1e6 AS staleness FROM given`,
+SELECT max(max(0, at_ns - coalesce(since_ns, at_ns))) / 1e6 AS staleness FROM outdated WHERE kind = 'answer'`,
   `SELECT 1.0 * count(*) FILTER (WHERE kind = 'persist-completed') / max(body ->> '$.to') FILTER (WHERE kind = 'commit') AS syncsPerDecision
 FROM trial WHERE kind IN ('persist-completed', 'commit')`,
   `SELECT 1.0 * count(*) FILTER (WHERE kind = 'persist-begun' AND earlier <> 'persist-begun') / (

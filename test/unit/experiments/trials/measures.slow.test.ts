@@ -82,6 +82,24 @@ describe('the page of measures', () => {
     expect([...told].sort()).toEqual([...MEASURES.keys()].sort());
   });
 
+  it('has SQL that reads each event only a few times, and never walks a log once per row', () => {
+    const database = openDatabase(trials[0]?.trace ?? '', { readonly: true });
+    let visits = 0;
+    database.function('visit', (_key) => ++visits);
+    const counting = view.replace('VIEW trial AS SELECT * FROM event WHERE', '$& visit(key) AND');
+    database.exec(counting);
+    const events = database.prepare('SELECT count(*) FROM trial').pluck().get() as number;
+    expect(visits).toBeGreaterThanOrEqual(events);
+    for (const query of queries) {
+      visits = 0;
+      database.prepare(query).get();
+      expect(visits, query).toBeLessThan(2 * events);
+      const plan = JSON.stringify(database.prepare(`EXPLAIN QUERY PLAN ${query}`).all());
+      expect(plan, query).not.toContain('entry_by_end (node=? AND last>?)');
+    }
+    database.close();
+  });
+
   it('is held against trials that show something of each', () => {
     // These would be faults of the lab's own; `costs.test.ts` and `new-leader.test.ts` have traces of Paxos.
     const never = ['lostWrites', 'logGaps', 'slotsRecovered', 'electedBehind'];
