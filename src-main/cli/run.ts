@@ -19,6 +19,7 @@ import { BUGS } from '../simulation/schedule/bias.ts';
 import { keepVerdict } from '../lab/scenario-verdict.ts';
 import type { LiveSnapshot } from '../trace/model/live-snapshot.ts';
 import { wordsOf } from '../trace/model/protocols.ts';
+import { FinishingReport } from './finishing-report.ts';
 import { onInterrupt } from './interruptible.ts';
 import { addOptionFlag, optionsWithFlags, readBug, readOptionFlags, readProtocol } from './option-flag.ts';
 import { print, printJson, progress, UsageError, wholeNumber } from './output.ts';
@@ -138,7 +139,11 @@ async function run(name: string, flags: RunFlags): Promise<number> {
   });
   const place = choosePlace(flags, header.runId, engine);
   const ended = new AbortController();
-  const deafen = onInterrupt(() => ended.abort());
+  const finishing = new FinishingReport();
+  const deafen = onInterrupt(() => {
+    ended.abort();
+    finishing.start();
+  });
   // A simulation ends in virtual time, and a soak with a whole round.
   const isCutShort = forMs !== undefined && engine === 'process' && !isSoak(scenario.steps);
   const timer = isCutShort ? setTimeout(() => ended.abort(), forMs) : undefined;
@@ -154,7 +159,7 @@ async function run(name: string, flags: RunFlags): Promise<number> {
       progress(`${scenario.title}: ${header.nodes.length} simulated nodes, run ${header.runId}`);
       // The simulation is a third of what would be loaded, and real nodes would wait for that.
       const { runSimulated } = await import('../scenarios/run-simulated.ts');
-      result = await runSimulated(plan);
+      result = await runSimulated({ ...plan, onProgress: (next) => finishing.update(next) });
       place.started();
     } else
       result = await runScenario({
@@ -184,6 +189,7 @@ async function run(name: string, flags: RunFlags): Promise<number> {
   } finally {
     clearTimeout(timer);
     deafen();
+    finishing.stop();
     place.cleanUp(failure);
   }
 }

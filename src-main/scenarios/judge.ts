@@ -1,4 +1,5 @@
 /** What came out of a scenario's run, from its closed trace and its disks; the same for processes and simulation. */
+import type { CheckProgress } from '../checks/model/verdict.ts';
 import type { Audited } from '../cluster/audit.ts';
 import { checkTraceFile, verdictOf } from '../cluster/checking.ts';
 import type { RunVerdict } from '../cluster/live-checking.ts';
@@ -86,6 +87,8 @@ export interface PerformedRun {
   readonly named: Readonly<Record<string, readonly FaultId[]>>;
   /** What was found while it ran, and stands in the trace. Where there is none, the trace is checked now. */
   readonly verdict?: RunVerdict | undefined;
+  /** Receives the progress of that check. */
+  readonly onChecking?: ((progress: CheckProgress) => void) | undefined;
   /** What its processes held, asked for when all is done. */
   readonly memory?: () => ProcessMemory[];
 }
@@ -97,8 +100,12 @@ export async function judgeScenario(
 ): Promise<ScenarioResult> {
   const reaper = new Reaper();
   try {
-    const audited = await audit(reaper);
-    const verdict = judged.verdict ?? verdictOf(await checkTraceFile(judged.traceFile, reaper));
+    const { onChecking: tell = () => undefined } = judged;
+    // The checker is another process and starts first, so it runs while a simulation audits its disks in this one.
+    const [verdict, audited] = await Promise.all([
+      judged.verdict ?? checkTraceFile(judged.traceFile, reaper, { tell }).then(verdictOf),
+      Promise.resolve(reaper).then(audit),
+    ]);
     const reader = await ReaderProcess.open(judged.traceFile, reaper);
     try {
       const [info, totals, { elections }, { leaderless }, { faults }] = await Promise.all([

@@ -1,16 +1,25 @@
 /** One scenario in the simulation, from start to verdict. The same seed gives the same trace. */
 import { mkdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
+import type { CheckProgress } from '../checks/model/verdict.ts';
 import { protocolIdOf } from '../consensus/protocols.ts';
 import { auditDisks } from '../node/audit/audit.ts';
 import { readCourse } from '../node/audit/course.ts';
 import { Spools } from '../simulation/spools.ts';
+import type { MakingProgress } from '../trace/recorder/making.ts';
 import { TraceRecording } from '../trace/recorder/recording.ts';
 import { judgeScenario, type ScenarioResult } from './judge.ts';
 import type { Performed } from './performing/perform.ts';
 import type { ScenarioRun } from './run-scenario.ts';
 import type { Scenario } from './scenario.ts';
 import { StagedRun, type StagedFork } from './staged-run.ts';
+
+/** Progress of the work that follows the last step: writing the trace and checking it. */
+export interface FinishingProgress {
+  readonly phase: MakingProgress['phase'] | CheckProgress['phase'];
+  /** The fraction of the phase that is done, if known. */
+  readonly share?: number;
+}
 
 export type SimulatedRun = Pick<
   ScenarioRun,
@@ -20,6 +29,7 @@ export type SimulatedRun = Pick<
   readonly forMs?: number;
   /** From these moments on it goes on otherwise, in order. */
   readonly forks?: readonly StagedFork[];
+  readonly onProgress?: (progress: FinishingProgress) => void;
 };
 
 /** A run whose trace stands in its file and has not been judged. */
@@ -34,7 +44,7 @@ export interface SimulatedTrace {
 /** Rejects where the trace cannot be written. */
 export async function runSimulated(run: SimulatedRun): Promise<ScenarioResult & { hash: string }> {
   const recorded = await recordSimulated(run);
-  return { ...(await judgeSimulated(recorded)), hash: recorded.cluster.hash };
+  return { ...(await judgeSimulated(recorded, run.onProgress)), hash: recorded.cluster.hash };
 }
 
 /** Rejects where the trace cannot be written, and with a RangeError where a fork cannot be. */
@@ -45,10 +55,19 @@ export async function recordSimulated(run: SimulatedRun): Promise<SimulatedTrace
     const spools = new Spools(spoolFolder);
     const { nodes, seed } = run.header;
     const protocol = protocolIdOf(run.header.protocol);
-    const staged = new StagedRun({ ...run, nodes, seed, protocol }, (event) => spools.take(event));
+    let events = 0;
+    const staged = new StagedRun({ ...run, nodes, seed, protocol }, (event) => {
+      events++;
+      spools.take(event);
+    });
     const { scenario, performed, reason } = await staged.perform().finally(() => spools.close());
     const { traceFile } = run;
-    const recording = TraceRecording.make(traceFile, spoolFolder, run.header);
+    const recording = TraceRecording.make(traceFile, spoolFolder, run.header, {
+      onProgress: (made) =>
+        run.onProgress?.(
+          made.phase === 'writing' ? { phase: made.phase, share: made.events / events } : made,
+        ),
+    });
     await recording.close('complete', reason);
     return { traceFile, scenario, performed, cluster: staged.cluster };
   } finally {
@@ -56,11 +75,17 @@ export async function recordSimulated(run: SimulatedRun): Promise<SimulatedTrace
   }
 }
 
-export function judgeSimulated(run: SimulatedTrace): Promise<ScenarioResult> {
+export function judgeSimulated(
+  run: SimulatedTrace,
+  onChecking?: (progress: CheckProgress) => void,
+): Promise<ScenarioResult> {
   const { traceFile, scenario, cluster } = run;
   const { faults: named, ...performed } = run.performed;
-  return judgeScenario({ scenario, traceFile, engine: 'simulation', named, ...performed }, () => ({
-    ...auditDisks(traceFile, cluster.disks),
-    ...readCourse(traceFile),
-  }));
+  return judgeScenario(
+    { scenario, traceFile, engine: 'simulation', named, onChecking, ...performed },
+    () => ({
+      ...auditDisks(traceFile, cluster.disks),
+      ...readCourse(traceFile),
+    }),
+  );
 }

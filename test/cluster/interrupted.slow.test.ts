@@ -25,9 +25,13 @@ beforeAll(() => {
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 /** @param until what it says before Ctrl-C */
-function lab(args: readonly string[], until?: RegExp): Promise<{ code: number | null; result: unknown }> {
+function lab(
+  args: readonly string[],
+  until?: RegExp,
+  file = 'ended.yaml',
+): Promise<{ code: number | null; result: unknown; said: string }> {
   const env = { ...process.env, QUORUM_LAB_HOME: path.join(folder, 'home') };
-  const child = spawn(process.execPath, [cli, 'run', 'ended.yaml', '--json', ...args], { cwd: folder, env });
+  const child = spawn(process.execPath, [cli, 'run', file, '--json', ...args], { cwd: folder, env });
   let [said, answer] = ['', ''];
   let isAsked = false;
   child.stdout.on('data', (text: Buffer) => (answer += text.toString()));
@@ -38,7 +42,7 @@ function lab(args: readonly string[], until?: RegExp): Promise<{ code: number | 
     child.kill('SIGINT');
   });
   return new Promise((resolve) =>
-    child.on('close', (code) => resolve({ code, result: JSON.parse(answer || 'null') as unknown })),
+    child.on('close', (code) => resolve({ code, said, result: JSON.parse(answer || 'null') as unknown })),
   );
 }
 
@@ -58,4 +62,12 @@ it.each([
       { text: 'no finding', met: false, judged: false },
     ],
   });
+});
+
+it('an interrupted simulation reports its progress while it finishes', async (context) => {
+  if (process.platform === 'win32') context.skip('Windows cannot send SIGINT to a single process');
+  writeFileSync(path.join(folder, 'busy.yaml'), `${SCENARIO}workload: { clients: 1 }\n`);
+  const { result, said } = await lab(['--engine', 'simulation'], /simulated nodes/, 'busy.yaml');
+  expect(result).toMatchObject({ interrupted: true, trace: { complete: true } });
+  expect(said).toMatch(/Indexing the trace…\n[^]*Checking linearizability: 0%/);
 });

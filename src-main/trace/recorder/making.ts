@@ -21,10 +21,19 @@ import type { StoredRun } from './trace-file.ts';
 /** Below this size a second thread has not begun before the first is done. */
 const APART_BYTES_MIN = 32 * 1024 * 1024;
 
+/** The events of one round fit into this. By default V8 lets the young generation grow to more than 100 MB. */
+const WRITER_LIMITS = { maxYoungGenerationSizeMb: 24 };
+
+/** `events`: how many have been written. */
+export type MakingProgress =
+  | { readonly phase: 'writing'; readonly events: number }
+  | { readonly phase: 'indexing' };
+
 export interface MakingOptions {
+  onProgress?: (progress: MakingProgress) => void;
   /** The spools tell themselves what is missing from them: they were written anew from a trace that says so. */
   gapsSpooled?: boolean;
-  /** Whether the events get a thread of their own; undefined: if there is enough to do for it. It costs some 300 MB. */
+  /** Whether the events get a thread of their own; undefined: if there is enough to do for it. It costs about 80 MB. */
   eventsApart?: boolean;
 }
 
@@ -39,6 +48,7 @@ export class Making {
   /** Where everything is written but events that are written apart. */
   readonly database: SqliteDatabase;
   readonly run: StoredRun;
+  readonly onProgress: (progress: MakingProgress) => void;
   readonly #file: string;
   /** What takes the trace's name in the end, and what `database` writes: the same, unless the events are written apart. */
   readonly #whole: string;
@@ -51,6 +61,7 @@ export class Making {
   /** @throws with a sentence for the user */
   constructor(file: string, spoolFolder: string, header: RunHeader, options: MakingOptions) {
     const { gapsSpooled = false, eventsApart = isWorthAThread(spoolFolder) } = options;
+    this.onProgress = options.onProgress ?? (() => undefined);
     this.#file = file;
     this.#whole = `${file}.making`;
     this.#gathered = eventsApart ? `${this.#whole}.gathered` : this.#whole;
@@ -69,7 +80,7 @@ export class Making {
     this.database = database;
     if (!eventsApart) return;
     const task: EventsTask = { file: this.#whole, spoolFolder, gapsSpooled };
-    const writer = new Worker(writerFile(), { workerData: task });
+    const writer = new Worker(writerFile(), { workerData: task, resourceLimits: WRITER_LIMITS });
     this.#writer = writer;
     this.#written = new Promise((resolve, reject) => {
       writer.once('error', reject);
@@ -126,8 +137,8 @@ export function openToMake(file: string): SqliteDatabase {
   database.pragma('locking_mode = EXCLUSIVE');
   writeWithoutJournal(database, 'main');
   // Rows come in order, and what is sorted for an index stays in the processor's own cache: more only costs.
+  // The file is not memory-mapped, because the resident memory would then grow with the trace.
   database.pragma('cache_size = -8192');
-  database.pragma('mmap_size = 2147418112');
   return database;
 }
 

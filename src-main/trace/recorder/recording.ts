@@ -220,8 +220,12 @@ export class TraceRecording {
 
   async #make(making: Making, status: 'complete' | 'truncated', reason: string | null): Promise<void> {
     try {
-      // Between two rounds somebody may end the process.
-      while (!this.round(true).caughtUp) await breathe();
+      while (!this.round(true).caughtUp) {
+        making.onProgress({ phase: 'writing', events: this.#eventCount });
+        // Lets the process handle signals.
+        await breathe();
+      }
+      making.onProgress({ phase: 'indexing' });
       await making.eventsWritten();
       this.#transaction(() => this.#finish(status, reason));
       this.#spools.close();

@@ -33,7 +33,17 @@ export interface DamagedEnd {
   nextSeq: number;
 }
 
-const QUEUE_EVENTS_MAX = 20_000;
+/** How far a source is read ahead of the events that were handed out. */
+interface ReadAhead {
+  /** A source with more queued events than this is not read. */
+  readonly eventsMax: number;
+  /** The size of one read. */
+  readonly bytes: number;
+}
+
+const LIVE: ReadAhead = { eventsMax: 20_000, bytes: 1024 * 1024 };
+/** Events of small rounds are garbage before V8 promotes them, so the heap does not grow while a long run is read. */
+const ENDED: ReadAhead = { eventsMax: 500, bytes: 256 * 1024 };
 
 /**
  * Events of different sources are merged by time. An effect is written after its cause, but its file may be looked at first;
@@ -91,7 +101,7 @@ export class SpoolFolder {
     let caughtUp = true;
     let untilNs = all ? Infinity : this.#previousRoundNs;
     for (const streams of this.#sources.values()) {
-      const reading = this.#readSource(streams);
+      const reading = this.#readSource(streams, all ? ENDED : LIVE);
       readAnything ||= reading.readAnything;
       if (reading.atEnd) continue;
       caughtUp = false;
@@ -178,13 +188,16 @@ export class SpoolFolder {
    * An incarnation is read once those before it are at their end and little of them waits: of a long run with thousands of restarts
    * the beginnings of all would fill the memory. `readNs`: up to when the source is read.
    */
-  #readSource(streams: Stream[]): { readAnything: boolean; readNs: Nanoseconds; atEnd: boolean } {
+  #readSource(
+    streams: Stream[],
+    ahead: ReadAhead,
+  ): { readAnything: boolean; readNs: Nanoseconds; atEnd: boolean } {
     let readAnything = false;
     let readNs = 0;
     let waiting = 0;
     for (const stream of [...streams]) {
-      if (waiting > QUEUE_EVENTS_MAX) return { readAnything, readNs, atEnd: false };
-      readAnything = this.#read(stream) || readAnything;
+      if (waiting > ahead.eventsMax) return { readAnything, readNs, atEnd: false };
+      readAnything = this.#read(stream, ahead) || readAnything;
       readNs = Math.max(readNs, stream.readNs);
       stream.readNs = readNs;
       if (!stream.atEnd) return { readAnything, readNs, atEnd: false };
@@ -209,9 +222,9 @@ export class SpoolFolder {
     streams.splice(streams.indexOf(stream), 1);
   }
 
-  #read(stream: Stream): boolean {
-    if (stream.queue.length - stream.next > QUEUE_EVENTS_MAX) return false;
-    const { events, atEnd } = stream.reader.read();
+  #read(stream: Stream, { eventsMax, bytes }: ReadAhead): boolean {
+    if (stream.queue.length - stream.next > eventsMax) return false;
+    const { events, atEnd } = stream.reader.read(bytes);
     stream.atEnd = atEnd;
     const newest = events[events.length - 1];
     if (newest === undefined) return false;

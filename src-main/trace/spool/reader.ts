@@ -96,15 +96,15 @@ export class SpoolReader {
   }
 
   /**
-   * Reads whole frames, about a megabyte at a time. An incomplete last frame is left for later; a damaged one is skipped when a
+   * Reads whole frames, about `bytes` at a time. An incomplete last frame is left for later; a damaged one is skipped when a
    * good one follows, and the first event behind it says how many are `missing`.
    */
-  read(): SpoolBatch {
+  read(bytes = CHUNK.length): SpoolBatch {
     const events: SpooledEvent[] = [];
     const size = fstatSync(this.#fd).size;
     this.tail = 'clean';
     if (size <= this.#offset) return { events, atEnd: true };
-    this.#bytes = CHUNK;
+    this.#bytes = CHUNK.subarray(0, bytes);
     let filled = this.#fill(size);
     let at = 0;
     while (at < filled) {

@@ -1,0 +1,41 @@
+/** Reports on standard error what an interrupted simulation is still doing. */
+import type { FinishingProgress } from '../scenarios/run-simulated.ts';
+import { progress } from './output.ts';
+
+const REPORT_MS = 1_000;
+
+/** Stays silent until the user interrupts the run. From then on it prints each new phase, and the current state once per second. */
+export class FinishingReport {
+  #latest: FinishingProgress | undefined;
+  #timer: NodeJS.Timeout | undefined;
+
+  update(next: FinishingProgress): void {
+    const isNewPhase = next.phase !== this.#latest?.phase;
+    this.#latest = next;
+    if (isNewPhase && this.#timer !== undefined) this.#print();
+  }
+
+  start(): void {
+    this.#timer = setInterval(() => this.#print(), REPORT_MS);
+    this.#print();
+  }
+
+  stop(): void {
+    clearInterval(this.#timer);
+  }
+
+  #print(): void {
+    if (this.#latest !== undefined) progress(describe(this.#latest));
+  }
+}
+
+const PHASES: Readonly<Record<FinishingProgress['phase'], string>> = {
+  writing: 'Writing the trace',
+  indexing: 'Indexing the trace',
+  rules: 'Checking the rules',
+  orders: 'Checking linearizability',
+};
+
+function describe({ phase, share }: FinishingProgress): string {
+  return share === undefined ? `${PHASES[phase]}…` : `${PHASES[phase]}: ${Math.floor(share * 100)}%`;
+}
