@@ -44,7 +44,7 @@ GROUP BY won.term`,
   `WITH written AS (
   SELECT o.completed_ns, o.invoked_ns - coalesce(e.body ->> '$.waitedNs', 0) AS due_ns
   FROM operation o LEFT JOIN event e ON e.kind = 'invoke' AND e.at_ns = o.invoked_ns AND e.body ->> '$.operation' = o.id
-  WHERE o.call <> 'get' AND o.outcome = 'ok'
+  WHERE o.call <> 'get' AND o.outcome = 'ok' AND o.invoked_ns >= (SELECT calm_ns FROM trial_time)
 ),
 ranked AS (
   SELECT (completed_ns - due_ns) / 1e6 AS ms, due_ns, completed_ns, cume_dist() OVER (ORDER BY completed_ns - due_ns) AS share
