@@ -65,9 +65,7 @@ inWindow('desktop', 'an experiment', (open) => {
     await page.keyboard.press('Shift+Y');
     await page.getByRole('button', { name: '150-300 ms' }).press('Enter');
     await page.getByRole('button', { name: 'Done' }).press('Enter');
-    await page
-      .getByRole('img', { name: /^Distribution of “Detection \+ campaign”: 2 curves/ })
-      .waitFor();
+    await page.getByRole('img', { name: /^Distribution of “Detection \+ campaign”: 2 curves/ }).waitFor();
     await expectAccessible(page);
 
     await page.keyboard.press('Shift+M');
