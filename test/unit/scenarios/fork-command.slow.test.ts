@@ -103,7 +103,9 @@ describe('lab fork', () => {
     child.stderr.setEncoding('utf8').on('data', (text: string) => (said += text));
     const closed = once(child, 'close');
     try {
-      await expect.poll(traces, { timeout: 30_000 }).toHaveLength(3);
+      // Not just any new name: the command first tests the folder with a short-lived entry, before it handles Ctrl-C.
+      const isWriting = () => traces().some((name) => /^second\.qlab./.test(name));
+      await expect.poll(isWriting, { timeout: 30_000 }).toBe(true);
     } finally {
       child.kill('SIGINT');
     }
