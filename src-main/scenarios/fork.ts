@@ -260,6 +260,18 @@ export function idleScenario(title: string, workload: WorkloadAsked, forMs: numb
   });
 }
 
+/** A simulated schedule names its planted bug itself, not in the run's options. */
+function scheduledBug(info: TraceInfo): string | undefined {
+  try {
+    const replay = replayOf(info);
+    return replay?.kind === 'schedule' ? (replay.schedule.bug ?? undefined) : undefined;
+  } catch (error) {
+    // A run that cannot be replayed can still be restored.
+    if (error instanceof ForkRefused) return undefined;
+    throw error;
+  }
+}
+
 /** All that a cluster needs to begin where another one was. */
 export interface PreparedFork {
   readonly header: RunHeader;
@@ -289,7 +301,7 @@ export async function prepareFork(
 ): Promise<PreparedFork> {
   const { traceFile, info, atNs } = moment;
   if (atNs > info.durationNs) throw afterTheEnd(moment);
-  const { bug, ...recorded } = info.options as ProtocolOptions & { bug?: string };
+  const { bug = scheduledBug(info), ...recorded } = info.options as ProtocolOptions & { bug?: string };
   const { protocol } = info;
   if (!isProtocol(protocol))
     throw new ForkRefused(`The run "${info.title}" is one of ${protocol}, which this lab does not run.`);

@@ -65,12 +65,12 @@ it('lab fork restores a scenario whose replay ends before the moment', async () 
   expect(await fork('--for', '200ms')).toMatchObject({ sameCommitted: ['n1'] });
 });
 
-it('lab fork restores a schedule in which a node is down, and performs the given actions on the processes', async () => {
+it('lab fork restores a schedule with its planted bug and a node that is down, and performs the given actions on the processes', async () => {
   const schedule = plainSchedule({
     untilMs: 1_500,
     actions: [faultAt(900 * MS, { type: 'kill', node: '@1' }, 5_000 * MS)],
   });
-  const scenario = JSON.stringify({ ...schedule, seed: 2 });
+  const scenario = JSON.stringify({ ...schedule, seed: 2, bug: 'commit-old-term' });
   const plan = {
     title: 'Schedule',
     profile: 'simulation',
@@ -85,7 +85,9 @@ it('lab fork restores a schedule in which a node is down, and performs the given
   const report = await fork('--scenario', actions);
   const trace = openDatabase(String(report['trace']), { readonly: true });
   const faults = trace.prepare('SELECT type, targets FROM fault WHERE to_ns IS NOT NULL').all();
+  const bug = trace.prepare("SELECT options ->> '$.bug' FROM run").pluck().get();
   trace.close();
+  expect(bug).toBe('commit-old-term');
   expect(faults).toEqual([{ type: 'kill', targets: JSON.stringify([report['leader']]) }]);
 });
 
