@@ -104,7 +104,7 @@ describe('lab fork', () => {
     const closed = once(child, 'close');
     try {
       // Not just any new name: the command first tests the folder with a short-lived entry, before it handles Ctrl-C.
-      const isWriting = () => traces().some((name) => /^second\.qlab./.test(name));
+      const isWriting = () => traces().some((name) => name.startsWith('.quorum-lab-fork-'));
       await expect.poll(isWriting, { timeout: 30_000 }).toBe(true);
     } finally {
       child.kill('SIGINT');
