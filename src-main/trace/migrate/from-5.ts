@@ -28,5 +28,16 @@ export function from5(database: SqliteDatabase): void {
   database.exec('INSERT INTO fault SELECT *, NULL, NULL FROM fault_before');
   database.exec('DROP TABLE fault_before');
   addReasonCodes(database);
-  new ElectionRows(database).finish();
+  recomputeElections(database);
+}
+
+/** A trace with a damaged event keeps its stored rows, so that it still opens and verification can name the damage. */
+function recomputeElections(database: SqliteDatabase): void {
+  try {
+    database.transaction(() => new ElectionRows(database).finish())();
+  } catch (error) {
+    const { code = '' } = error as { code?: string };
+    const isOfTheFile = /^SQLITE_(?!ERROR|CONSTRAINT|MISMATCH)/.test(code);
+    if (isOfTheFile) throw error;
+  }
 }

@@ -181,6 +181,17 @@ describe('a trace of version 6', () => {
 });
 
 describe('a trace of version 5', () => {
+  it.each([
+    ["UPDATE event SET body = '{oops' WHERE kind = 'commit'"],
+    ["UPDATE event SET body = json_remove(body, '$.parameters') WHERE kind = 'fault-started'"],
+  ])('still opens with a damaged event: %s', (damage) => {
+    copyFileSync(join(GOLDEN, 'v5.qlab'), file);
+    openDatabase(file).exec(damage).close();
+    const trace = openTrace(file);
+    expect(trace.query('elections', {}).elections).toHaveLength(2);
+    trace.close();
+  });
+
   it('whose leader was paused in the nanosecond of its election gets the right leaderless time, and keeps its events', () => {
     copyFileSync(join(GOLDEN, 'v5.qlab'), file);
     const rows = (sql: string): unknown[] => {
