@@ -1,7 +1,8 @@
 /** `lab check`: every rule over a trace, and whether what its clients saw is linearizable. */
 import path from 'node:path';
 import type { Command } from 'commander';
-import { LINEARIZABILITY } from '../checks/model/rule-book.ts';
+import { LINEARIZABILITY, type RuleId } from '../checks/model/rule-book.ts';
+import { coverageDoubt } from '../checks/model/rule-needs.ts';
 import { stalenessText } from '../checks/model/staleness.ts';
 import type { CheckProgress, ShownFinding } from '../checks/model/verdict.ts';
 import { checkTraceFile, verdictOf, type TraceCheck } from '../cluster/checking.ts';
@@ -10,7 +11,7 @@ import { ReaderProcess } from '../cluster/reader-process.ts';
 import { Reaper } from '../cluster/reaper.ts';
 import { writeFindings } from '../cluster/trace-writer.ts';
 import { spanText } from '../trace/model/amounts.ts';
-import { isClientHistory } from '../trace/model/coverage.ts';
+import { isClientHistory, isProtocolTrace } from '../trace/model/coverage.ts';
 import { wordsOf } from '../trace/model/protocols.ts';
 import { outcomeOf } from '../trace/model/rule-outcome.ts';
 import { isOfEarlierVersion } from '../trace/reader/refusal.ts';
@@ -73,8 +74,17 @@ async function keep(file: string, found: TraceCheck, reaper: Reaper): Promise<vo
   }
 }
 
-/** Unknown is never a pass. A client history makes no claim about the servers, so only its linearizability counts. */
+/**
+ * Unknown is never a pass, except for what a kind of trace makes no claim about: a client history says nothing of the servers, and the trace of
+ * a Raft library says nothing of clients.
+ */
 function isClean({ rules, linearizability, coverage }: TraceCheck): boolean {
+  if (isProtocolTrace(coverage))
+    return rules.every(
+      ({ id, verdict, checked, reason }) =>
+        verdict === 'holds' ||
+        (verdict === 'unknown' && reason === coverageDoubt(id as RuleId, coverage, checked)),
+    );
   const areRulesKept = isClientHistory(coverage) || rules.every(({ verdict }) => verdict === 'holds');
   return linearizability.verdict === 'linearizable' && areRulesKept;
 }

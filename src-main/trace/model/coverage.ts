@@ -60,6 +60,11 @@ export function isClientHistory({ clients, roles }: Coverage): boolean {
   return clients !== 'none' && roles === 'none';
 }
 
+/** Whether the trace is that of a Raft library: it records every step of the protocol, and no clients. */
+export function isProtocolTrace({ clients, roles, terms, votes, messages, commits }: Coverage): boolean {
+  return clients === 'none' && [roles, terms, votes, messages, commits].every((extent) => extent === 'full');
+}
+
 /** Lists aspects in a sentence: `roles, terms or votes`. */
 export function aspectList(aspects: readonly Aspect[], conjunction: 'and' | 'or'): string {
   const names: string[] = aspects.map((aspect) => ASPECT_NAMES[aspect]);

@@ -1,0 +1,19 @@
+import { afterAll, expect, it } from 'vitest';
+import { ScenarioFolder } from './a-scenario.ts';
+import { lab } from './the-lab.ts';
+
+const folder = new ScenarioFolder();
+afterAll(() => folder.remove());
+
+it.each([
+  ['none', 0],
+  ['commit-old-term', 1],
+])('lab check on a trace of etcd-io/raft with the bug "%s" exits with %i', async (bug, code) => {
+  await folder.run('bugs/commit-old-term', ['--engine', 'simulation', '--bug', bug, '--seed', '1'], bug);
+  const [lines, imported] = [`${folder.trace(bug)}.ndjson`, folder.trace(`${bug}-imported`)];
+  await lab('trace', 'export', folder.trace(bug), '--format', 'etcd-ndjson', '--out', lines);
+  await lab('trace', 'import', lines, '--out', imported);
+  const checked = await lab('check', imported);
+  expect(checked.stdout).toMatch(/acknowledged-never-lost +unknown/);
+  expect(checked.code).toBe(code);
+});
