@@ -46,7 +46,7 @@ function eventCells(event: TraceEvent): Cell[] {
   return [id, source, incarnation, seq, atNs, step, cause ?? null, event.kind, JSON.stringify(payload)];
 }
 
-/** The columns that hold a measure, by table. */
+/** The columns that hold a measure, by table. Leaderless time is the difference of two columns. */
 const MEASURED_COLUMNS: Readonly<Record<string, Readonly<Record<string, RunMeasure>>>> = {
   election: {
     detection_ms: 'detection',
@@ -55,6 +55,7 @@ const MEASURED_COLUMNS: Readonly<Record<string, Readonly<Record<string, RunMeasu
     downtime_ms: 'downtime',
     split_votes: 'splitVotes',
   },
+  leaderless: { 'to_ns-from_ns': 'leaderless' },
   message: { bytes: 'messageBytes' },
   run: { seed: 'seed', messages: 'messages', operations: 'operations' },
 };
@@ -76,7 +77,7 @@ function writeTable({ trace, redaction }: TraceSource, table: string, output: Ou
     const bounds: string[] = [];
     for (const [column, measure] of inexact) {
       const at = columns.indexOf(column);
-      if (certaintyOf(measure, trace.coverage, Number(cells[at])) === 'unknown') cells[at] = null;
+      if (at >= 0 && certaintyOf(measure, trace.coverage, Number(cells[at])) === 'unknown') cells[at] = null;
       else bounds.push(column);
     }
     if (hasBounds) cells.push(bounds.join(' '));

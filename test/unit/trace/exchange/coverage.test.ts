@@ -83,6 +83,9 @@ describe('a trace of server logs', () => {
     const detections = rowsOf('election').map((row) => [row['detection_ms'], row['lower_bounds']]);
     expect(detections).toContainEqual(['', '']);
     expect(detections.map(([ms]) => ms)).not.toContain('0');
+    expect(new Set(rowsOf('leaderless').map((row) => row['lower_bounds']))).toEqual(
+      new Set(['to_ns-from_ns']),
+    );
   });
 
   it('says in a Perfetto export that leaderless times are not exact', () => {
