@@ -11,7 +11,8 @@ import type { Output } from './output-file.ts';
 import type { Redaction } from './redaction.ts';
 
 export const OWN_FORMAT = 'quorum-lab/trace';
-export const OWN_VERSION = 1;
+/** Version 2 adds the coverage, and the events and fields of trace version 6. */
+export const OWN_VERSION = 2;
 
 /** Tables whose rows nobody can work out from the events. */
 export const NOTED_TABLES = ['finding', 'bookmark'] as const;
@@ -38,7 +39,7 @@ export const headerSchema = z.strictObject({
     scenario: z.string().max(4_194_304).nullable(),
     versions: z.record(z.string(), text),
     machine: z.strictObject({ os: text, cpu: text, cores: z.number().int().min(0) }),
-    /** Absent in exports of traces before version 6. */
+    /** Absent in version 1. */
     coverage: z.record(z.string(), z.string()).optional(),
   }),
   status: z.enum(['complete', 'recording', 'truncated']),

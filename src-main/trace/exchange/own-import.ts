@@ -1,4 +1,5 @@
 /** Takes our own ndjson back, without loss: see `own-format.ts`. */
+import { hasAssumedTerms, isTermAssumed } from '../migrate/assumed-terms.ts';
 import { readCoverage } from '../model/coverage.ts';
 import type { EventKind, EventPayload, TraceEvent } from '../model/events.ts';
 import { deriveCoverage } from '../model/format-coverage.ts';
@@ -27,12 +28,15 @@ export function importOwnFormat(job: ImportJob): ImportedRun {
   const lines = readLines(file, { lineBytesMax: LINE_BYTES_MAX, progress: job.progress });
   let header: OwnHeader | undefined;
   let ended = false;
+  let marksTerms = false;
   const noted: { table: NotedTable; row: NotedRow }[] = [];
   for (const line of lines) {
     const fields = parseJsonLine(file, line, AGAIN);
     if (ended) throw refused(file, line.number, 'stands behind the end', AGAIN);
-    if (header === undefined) header = readHeader(file, line, fields);
-    else if ('event' in fields) takeEvent(job, line, fields);
+    if (header === undefined) {
+      header = readHeader(file, line, fields);
+      marksTerms = header.run.coverage === undefined && hasAssumedTerms(header.run);
+    } else if ('event' in fields) takeEvent(job, line, fields, marksTerms);
     else if ('table' in fields) {
       if (noted.length >= NOTED_ROWS_MAX)
         throw refused(file, line.number, `is one of more than ${NOTED_ROWS_MAX} notes and findings`, AGAIN);
@@ -79,7 +83,8 @@ function readHeader(file: string, { number }: Line, fields: Fields): OwnHeader {
   throw refused(file, number, `is no header of an exported trace${place}: ${issue?.message ?? ''}`, AGAIN);
 }
 
-function takeEvent(job: ImportJob, { number }: Line, fields: Fields): void {
+/** @param marksTerms whether this is an older export of server logs, whose assumed terms are not marked yet */
+function takeEvent(job: ImportJob, { number }: Line, fields: Fields, marksTerms: boolean): void {
   const { id, atNs, step, cause, event } = fields;
   const flaw =
     (isEventId(id) ? undefined : 'id must be the id of an event, such as n1/1/7') ??
@@ -91,6 +96,8 @@ function takeEvent(job: ImportJob, { number }: Line, fields: Fields): void {
   const [source = '', incarnation, seq] = (id as string).split('/');
   const head = { source, incarnation: Number(incarnation), seq: Number(seq) };
   const payload = event as Pick<Gap, 'kind'> & Partial<Gap>;
+  const coded = withReasonCode(event as EventPayload, source);
+  const isAssumed = marksTerms && isTermAssumed(coded, source);
   try {
     if (payload.kind === 'gap' && source === 'recorder') {
       const { of, ofIncarnation, fromSeq, toSeq } = event as Gap;
@@ -101,7 +108,7 @@ function takeEvent(job: ImportJob, { number }: Line, fields: Fields): void {
       atNs: atNs as number,
       step: step as number,
       cause: (cause as string | undefined) ?? null,
-      json: JSON.stringify(withReasonCode(event as EventPayload, source)),
+      json: JSON.stringify(isAssumed ? { ...coded, termAssumed: true } : coded),
     });
   } catch (error) {
     if (error instanceof ReplayRefused) throw refused(job.file, number, error.message, AGAIN);

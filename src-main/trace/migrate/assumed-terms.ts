@@ -1,18 +1,28 @@
 /** Before version 6, the importer of server logs did not mark the terms that it had to assume. */
-import { importedFrom } from '../model/imported.ts';
-import { optionsOf } from '../run-row.ts';
+import type { EventPayload, SourceId } from '../model/events.ts';
+import { deriveCoverage } from '../model/format-coverage.ts';
+import { objectIn, optionsOf } from '../run-row.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 
-/** etcd logs every term. hashicorp/raft logs only the term of a candidacy, so the term of any other leadership was assumed. */
+/** etcd logs every term. Redaction hides which program wrote the logs, so their terms count as assumed. */
+export function hasAssumedTerms(run: { options: object; versions: object }): boolean {
+  const { imported } = run.options as { imported?: { written?: unknown } };
+  return deriveCoverage(run).terms === 'partial' && !String(imported?.written).startsWith('etcd');
+}
+
+/** hashicorp/raft logs only the term of a candidacy, so the term of any other leadership was assumed. */
+export function isTermAssumed(payload: EventPayload, source: SourceId): boolean {
+  if (payload.kind === 'leader') return payload.leader !== null && payload.leader !== source;
+  return payload.kind === 'role' && payload.to === 'leader' && payload.from !== 'candidate';
+}
+
 export function markAssumedTerms(database: SqliteDatabase): void {
-  const options = optionsOf(database) as { imported?: { written?: unknown } };
-  if (importedFrom(options) !== 'server-logs' || String(options.imported?.written).startsWith('etcd')) return;
+  if (!hasAssumedTerms({ options: optionsOf(database), versions: objectIn(database, 'versions') })) return;
+  database.function('is_term_assumed', (body: unknown, source: unknown) =>
+    Number(isTermAssumed((JSON.parse(String(body)) ?? {}) as EventPayload, String(source))),
+  );
   database.exec(
     `UPDATE event SET body = json_set(body, '$.termAssumed', json('true'))
-    WHERE kind IN ('leader', 'role') AND CASE
-      WHEN NOT json_valid(body) THEN FALSE
-      WHEN kind = 'leader' THEN body ->> '$.leader' <> source
-      ELSE body ->> '$.to' = 'leader' AND body ->> '$.from' <> 'candidate'
-    END`,
+    WHERE kind IN ('leader', 'role') AND iif(json_valid(body), is_term_assumed(body, source), FALSE)`,
   );
 }

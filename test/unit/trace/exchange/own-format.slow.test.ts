@@ -174,7 +174,7 @@ describe('our own ndjson', () => {
     ],
     [
       'it is of a later version',
-      (lines: string[]) => change(lines, 0, '"version":1', '"version":9'),
+      (lines: string[]) => change(lines, 0, '"version":2', '"version":9'),
       /line 1: was written by a later Quorum Lab/,
     ],
     [

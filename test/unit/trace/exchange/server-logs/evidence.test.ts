@@ -82,6 +82,17 @@ describe('election safety', () => {
     expect([before, await verdict()]).toEqual(['violated', 'unknown']);
   });
 
+  it('is not violated either in an export of such a trace', async () => {
+    const older = folder
+      .exported(await imported(...assuming), 'ndjson')
+      .replace('"version":2', '"version":1')
+      .replace(/,"coverage":\{[^}]*\}/, '')
+      .replaceAll(',"termAssumed":true', '');
+    expect(older).not.toMatch(/termAssumed|"coverage"/);
+    const { rules } = await checkTrace((await folder.imported(folder.write('ndjson', older))).out);
+    expect(rules.find(({ id }) => id === 'election-safety')?.verdict).toBe('unknown');
+  });
+
   it('holds if a pre-vote got no answer', async () => {
     const { terms, verdicts } = await checked(
       vault([0, candidate(1, 7)], [0.5, preVoteWon(7)], [1, leader(1)], [30, follower(1)]),
