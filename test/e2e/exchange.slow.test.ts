@@ -180,7 +180,7 @@ inOneWindow('desktop', 'a trace that leaves and comes back', (look) => {
     await page.getByRole('button', { name: /leader ada lost/ }).click();
     await page
       .getByRole('region', { name: 'What happened' })
-      .getByText(/^ada crashed at .*: its log ends without a word\./)
+      .getByText(/^ada probably crashed at .*: its log ends without a word\./)
       .waitFor({ timeout: WAIT_MS });
     await shoot(window, 'imported-logs');
   });
