@@ -8,6 +8,8 @@ import type { Entry, Row } from '../../../src-main/consensus/replica.ts';
 import { audit } from '../../../src-main/node/audit/audit.ts';
 import { KeyValueMachine } from '../../../src-main/node/disk/key-value-machine.ts';
 import { LogStore } from '../../../src-main/node/disk/log-store.ts';
+import { insertCoverage } from '../../../src-main/trace/coverage-rows.ts';
+import { FULL_COVERAGE } from '../../../src-main/trace/model/coverage.ts';
 import { storage, temporaryFolders, write } from './disk-folder.ts';
 
 const newFolder = temporaryFolders();
@@ -59,8 +61,10 @@ function trace(
   const database = new Database(file);
   database.exec(`
     CREATE TABLE run (protocol TEXT, options TEXT, nodes TEXT);
+    CREATE TABLE coverage (aspect TEXT, extent TEXT);
     CREATE TABLE event (source TEXT, incarnation INTEGER, seq INTEGER, at_ns INTEGER, kind TEXT, body TEXT);
     CREATE TABLE operation (id TEXT, outcome TEXT, call TEXT, log_index INTEGER);`);
+  insertCoverage(database, FULL_COVERAGE);
   const run = database.prepare('INSERT INTO run VALUES (?, ?, ?)');
   run.run(protocol, JSON.stringify({ clientSessions: true }), JSON.stringify(['n1', 'n2', 'n3']));
   const insert = database.prepare("INSERT INTO event VALUES ('n1', 1, ?, ?, ?, ?)");
