@@ -153,6 +153,7 @@ describe('a kill from outside the lab', () => {
       });
       const code = await new Promise<number | null>((resolve) => child.once('close', resolve));
       expect(killed).toBeDefined();
+      expect(complaints(JSON.parse(stdout) as ScenarioResult), stderr).toEqual([]);
       expect(code).toBe(0);
       expect(JSON.parse(stdout)).toMatchObject({ ok: true, operations: { lost: 0 } });
       expect(recompute.outsideKills(trace)).toEqual([killed]);
