@@ -143,7 +143,9 @@ describe('a kill from outside the lab', () => {
       child.stdout.setEncoding('utf8').on('data', (text: string) => (stdout += text));
       child.stderr.setEncoding('utf8').on('data', (text: string) => {
         stderr += text;
-        if (killed === undefined && /leads term/.test(stderr) && existsSync(trace)) {
+        // A majority can elect a leader while another node is still starting, and killing that node would fail the start.
+        const isRunning = stderr.includes('nodes up') && stderr.includes('leads term');
+        if (killed === undefined && isRunning && existsSync(trace)) {
           const follower = recompute.runningFollower(trace);
           if (follower !== undefined) {
             killed = follower;
