@@ -223,7 +223,11 @@ export class SpoolFolder {
   }
 
   #read(stream: Stream, { eventsMax, bytes }: ReadAhead): boolean {
-    if (stream.queue.length - stream.next > eventsMax) return false;
+    if (stream.queue.length - stream.next > eventsMax) {
+      // The file may have grown since it was last read to its end.
+      stream.atEnd = false;
+      return false;
+    }
     const { events, atEnd } = stream.reader.read(bytes);
     stream.atEnd = atEnd;
     const newest = events[events.length - 1];
