@@ -14,7 +14,7 @@ it('reads a spool to its end when the run stops while many of its events are sti
       writer.record({ kind: 'timer-fired', timer: 'heartbeat', lateNs: 0 }, 0);
     writer.flush();
   };
-  const spools = new SpoolFolder(folder);
+  const spools = new SpoolFolder(folder, new Map());
   write(2_000);
   // A live round reaches the end of the file, and holds its events back until the next round.
   expect(spools.round().events).toEqual([]);
