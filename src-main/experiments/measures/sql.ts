@@ -12,7 +12,8 @@ CREATE TEMP VIEW decisive AS SELECT * FROM loss, (
   SELECT coalesce(max(at_ns), 0) AS fault_ns FROM trial WHERE kind = 'fault-started' AND at_ns <= (SELECT max(lost_ns) FROM loss)
 )
 WHERE lost_ns >= fault_ns ORDER BY lost_ns LIMIT 1;
-CREATE TEMP VIEW replacing AS SELECT election.* FROM election JOIN decisive USING (number);
+CREATE TEMP VIEW replacing AS SELECT e.*, (SELECT term FROM election p WHERE p.number = e.number - 1) AS previous_term
+FROM election e JOIN decisive USING (number);
 CREATE TEMP VIEW led AS SELECT protocol <> 'basic-paxos' AS is_led FROM run;
 CREATE TEMP VIEW caused AS SELECT source, incarnation, seq, at_ns, kind,
   substr(cause, 1, instr(cause, '/') - 1) AS by_source,
@@ -142,10 +143,13 @@ WHERE sent_ns <= end_ns`,
   `SELECT count(m.id) AS messagesPerElection, sum(m.bytes) AS bytesPerElection
 FROM replacing e
 LEFT JOIN message m ON m.rank = 0 AND m.term <= e.term AND m.sent_ns BETWEEN e.lost_ns AND (SELECT end_ns FROM trial_time)
+  AND (m.granted IS NOT 1 OR m.term > e.previous_term) -- not a late vote for the previous leader
 GROUP BY e.number`,
   `SELECT count(m.id) AS messagesPerLeaderChange, sum(m.bytes) AS bytesPerLeaderChange
 FROM replacing e
-LEFT JOIN message m ON m.sent_ns BETWEEN e.lost_ns AND (SELECT end_ns FROM trial_time) AND ((m.rank = 0 AND m.term <= e.term) OR (
+LEFT JOIN message m ON m.sent_ns BETWEEN e.lost_ns AND (SELECT end_ns FROM trial_time) AND ((
+  m.rank = 0 AND m.term <= e.term AND (m.granted IS NOT 1 OR m.term > e.previous_term)
+) OR (
   m.type IN ('Learn', 'Chosen', 'InstallSnapshot', 'InstallSnapshotReply') AND e.leader IN (m.sender, m.receiver) AND m.sent_ns <= e.elected_ns
 ))
 GROUP BY e.number`,

@@ -109,24 +109,25 @@ function replacing(
   return elections.find(({ number }) => number === stretch?.election);
 }
 
-/** From the loss of a leader on: votes or promises, and what the next one was taught before it could lead. */
+/** From the loss of a leader on: votes or promises, and what the next one was taught before it could lead. A late vote for the lost leader does not count. */
 function ofChange(
   trace: TraceConnection,
   endNs: Nanoseconds,
-  { leader, term, lostNs, electedNs }: ElectionRow,
+  { number, leader, term, lostNs, electedNs }: ElectionRow,
 ): Pick<RunCosts, 'changeMessages' | 'changeBytes'> {
   return trace
     .statement(
       `SELECT count(*) AS changeMessages, coalesce(sum(bytes), 0) AS changeBytes FROM (
         SELECT bytes FROM message INDEXED BY message_by_rank
         WHERE rank = ${RANK_ELECTION} AND span IN (${SPANS}) AND sent_ns >= @lostNs AND sent_ns <= @endNs AND term <= @term
+          AND (granted IS NOT 1 OR term > (SELECT term FROM election WHERE number = @number - 1))
         UNION ALL
         SELECT bytes FROM message INDEXED BY message_by_rank
         WHERE rank = ${RANK_ENTRIES} AND span IN (${SPANS}) AND sent_ns >= @lostNs AND sent_ns <= @electedNs
           AND type IN ('Learn', 'Chosen', 'InstallSnapshot', 'InstallSnapshotReply') AND @leader IN (sender, receiver)
       )`,
     )
-    .get({ lostNs: lostNs ?? 0, endNs, term, leader, electedNs }) as Pick<
+    .get({ lostNs: lostNs ?? 0, endNs, number, term, leader, electedNs }) as Pick<
     RunCosts,
     'changeMessages' | 'changeBytes'
   >;
