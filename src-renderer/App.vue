@@ -64,7 +64,9 @@ const exercises = useExercisesStore();
 useTitle(() => (exercises.isStuck ? 'STUCK · Quorum Lab' : 'Quorum Lab'));
 
 const nonce = document.querySelector<HTMLMetaElement>('meta[property=csp-nonce]')?.nonce;
-/** A view of a run, when none is open, is Home: the address may name a run that is gone. */
+/**
+ * Falls back to Home if the view needs a run and none is open, because the URL may refer to a deleted run.
+ */
 const current = computed(() => availableViews.get(view.needsRun && !run.runId ? 'home' : view.name));
 
 const disposers = [
@@ -84,7 +86,7 @@ const disposers = [
   mirrorAddress(),
   announceElections(),
 ];
-// A view that comes takes the focus of the one that went, so that Tab goes on inside it.
+// When the view changes, move the focus into the new view so that Tab navigation continues there.
 const main = useTemplateRef('main');
 watch(current, async () => {
   await nextTick();
@@ -98,7 +100,7 @@ onUnmounted(() => {
 
 <template>
   <ConfigProvider :nonce="nonce">
-    <!-- Whoever helps sees the edge across the room. -->
+    <!-- The coloured border lets an instructor see from across the room that a student is stuck. -->
     <div class="flex h-full" :class="exercises.isStuck && 'border-[0.75rem] border-fault'">
       <NavigationRail />
       <div class="flex min-w-0 flex-1 flex-col">
@@ -108,7 +110,8 @@ onUnmounted(() => {
         <RunNotices />
         <SampleGuide v-if="view.needsRun" />
         <ExercisePanel v-if="view.needsRun && view.name !== 'compare'" />
-        <!-- Captions say more than moments, and Compare is about two runs. -->
+        <!-- The run summary is hidden while the sample guide shows captions, and in Compare, which shows
+             two runs. -->
         <RunEnding v-if="view.needsRun && view.name !== 'compare' && sample.caption === null" />
         <main ref="main" class="min-h-0 flex-1 outline-none" tabindex="-1">
           <component :is="current" />

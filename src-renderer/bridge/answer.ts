@@ -1,14 +1,17 @@
 /**
- * An answer of the lab, or a snapshot. Titles, keys and values come from anywhere, and stand in the window's own sentences, which characters that
- * turn the direction of text would turn round.
+ * Parses a JSON response or snapshot from the lab. Titles, keys and values are untrusted and are embedded in
+ * UI text, so bidirectional control characters, which could reverse that text, are neutralized.
  */
 export function parseAnswer(json: string): unknown {
-  // Seldom there, and answers may be long.
+  // Test first, because these characters are rare and responses can be large.
   const text = /\p{Bidi_Control}/u.test(json) ? withoutTurns(json) : json;
   return JSON.parse(text);
 }
 
-/** Marks stand in honest Arabic and Hebrew and are not missed; overrides and embeddings go on until somebody ends them. */
+/**
+ * Removes direction marks, which occur in ordinary Arabic and Hebrew text and are safe to drop. Replaces
+ * overrides, embeddings and isolates with U+FFFD, because they also affect the text that follows.
+ */
 function withoutTurns(json: string): string {
   return json.replace(/[\u061c\u200e\u200f]/g, '').replace(/[\u202a-\u202e\u2066-\u2069]/g, '\ufffd');
 }

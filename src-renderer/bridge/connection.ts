@@ -1,9 +1,11 @@
 import type { LabBridge } from '../../src-main/api/index.ts';
 
-/** connecting: first attempt; lost: was there and is being sought again. */
+/**
+ * `connecting` is the first attempt. `lost` means that the connection closed and the bridge is reconnecting.
+ */
 export type ConnectionState = 'connecting' | 'connected' | 'lost';
 
-/** What the window works with: the lab's bridge, and whether the lab can be reached at all. */
+/** The lab API as the window uses it, together with the state of the connection. */
 export interface WindowBridge extends LabBridge {
   readonly connection: ConnectionState;
   onConnection(listener: (state: ConnectionState) => void): () => void;

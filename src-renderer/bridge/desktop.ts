@@ -2,7 +2,7 @@ import type { LabBridge, RunId, StreamSnapshot, WindowFile, WindowReport } from 
 import { parseAnswer } from './answer.ts';
 import type { WindowBridge } from './connection.ts';
 
-/** What the preload script offers: the lab's bridge with answers and snapshots as JSON text. */
+/** The API that the preload script exposes: a `LabBridge` whose responses and snapshots are JSON strings. */
 interface PreloadBridge extends Omit<LabBridge, 'call' | 'subscribe' | 'openFile' | 'saveReport'> {
   call(method: string, params: object): Promise<string>;
   openFile(file: WindowFile, ...more: WindowFile[]): Promise<string>;
@@ -17,12 +17,14 @@ interface PreloadBridge extends Omit<LabBridge, 'call' | 'subscribe' | 'openFile
 
 declare global {
   interface Window {
-    /** Put there by the desktop's preload script; absent in a browser. */
+    /** Set by the preload script of the desktop app. Undefined in a browser. */
     readonly quorumLab?: PreloadBridge;
   }
 }
 
-/** The desktop's bridge lives as long as the window, so its connection is never lost. */
+/**
+ * Creates the bridge for the desktop app. It lives as long as the window, so its connection is never lost.
+ */
 export function desktopBridge(lab: PreloadBridge): WindowBridge {
   return {
     host: lab.host,

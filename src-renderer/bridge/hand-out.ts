@@ -1,17 +1,17 @@
-/** Files that the window makes and the user keeps. */
+/** Helpers for saving files that the window generates. */
 
-/** Offers a file for saving; the host's own dialog or download folder takes it. */
+/** Downloads `content` as a file, through the host's save dialog or into its download folder. */
 export function handOut(name: string, content: Blob): void {
   const url = URL.createObjectURL(content);
   const link = document.createElement('a');
   link.href = url;
   link.download = name;
   link.click();
-  // The download has begun by the next turn; some hosts read the blob only then.
+  // Revoke the URL later, because some hosts read the blob only after the current task has finished.
   setTimeout(() => URL.revokeObjectURL(url), 10_000);
 }
 
-/** A file name from a run's title. */
+/** Converts a title to a safe file name without an extension. */
 export function fileStem(title: string): string {
   const stem = title
     .toLowerCase()

@@ -9,7 +9,10 @@ export type { ConnectionState, WindowBridge } from './connection.ts';
 
 const HIDDEN_ACK_MS = 1_000;
 
-/** The bridge this window came with: the desktop's, else the WebSocket of the server that served the page. */
+/**
+ * Opens the bridge to the lab: the preload API in the desktop app, otherwise a WebSocket to the server that
+ * served the page.
+ */
 export function openBridge(): WindowBridge {
   return window.quorumLab ? desktopBridge(window.quorumLab) : socketBridge(window.location);
 }
@@ -20,13 +23,14 @@ function socketBridge(location: Location): WindowBridge {
     openSocket: () => new WebSocket(url) as Socket,
     upload,
     handOut: (name, html) => handOut(name, new Blob([html], { type: 'text/html' })),
-    // Without waiting for a frame: asking for one makes the page lay out and paint although nothing on it may have changed.
+    // Uses a timer, because requesting an animation frame forces layout and paint even if nothing has
+    // changed.
     whenTaken: (task) => setTimeout(task, document.hidden ? HIDDEN_ACK_MS : 0),
     later: (task, ms) => setTimeout(task, ms),
   });
 }
 
-/** Several files go one behind the other, with their lengths. */
+/** Uploads files in one request. Multiple files are concatenated, and a header lists their lengths. */
 async function upload(files: readonly WindowFile[]): Promise<unknown> {
   const names = files.map(({ name }) => encodeURIComponent(name)).join(',');
   const lengths = files.map(({ size }) => size).join(',');

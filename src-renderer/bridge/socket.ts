@@ -11,7 +11,7 @@ import type {
 import { parseAnswer } from './answer.ts';
 import type { ConnectionState, WindowBridge } from './connection.ts';
 
-/** The part of a WebSocket that the carrier needs. */
+/** The subset of the WebSocket API that `SocketBridge` uses. */
 export interface Socket {
   send(text: string): void;
   close(): void;
@@ -23,9 +23,11 @@ export interface Socket {
 export interface SocketWorld {
   openSocket(): Socket;
   upload(files: readonly WindowFile[]): Promise<unknown>;
-  /** Puts a page among the downloads. */
+  /** Saves an HTML page as a download. */
   handOut(name: string, html: string): void;
-  /** Runs the task once the window has taken a snapshot, or seldom while it is hidden. */
+  /**
+   * Runs `task` once the window has processed a snapshot. While the window is hidden, the task is delayed.
+   */
   whenTaken(task: () => void): void;
   later(task: () => void, ms: number): void;
 }
@@ -55,8 +57,10 @@ const LOST =
   'The lab cannot be reached. Is the command that serves this window still running? The window keeps trying.';
 
 /**
- * The API over one WebSocket. After a loss it connects again and renews its subscriptions; calls that were under way fail, because nobody
- * knows whether they took effect. A snapshot is acknowledged when the window has taken it, and a hidden window is slow to.
+ * Implements the lab API over a single WebSocket. After a disconnect, it reconnects and renews its
+ * subscriptions. Calls that were in flight are rejected, because their outcome is unknown. Each snapshot is
+ * acknowledged after the window has processed it, and a hidden window delays its acknowledgements to slow the
+ * stream down.
  */
 export class SocketBridge implements WindowBridge {
   readonly host = 'browser';
@@ -212,7 +216,7 @@ export class SocketBridge implements WindowBridge {
   }
 }
 
-/** Undefined for anything that is not a message of the carrier. */
+/** Parses a WebSocket message from the lab. Returns undefined if it does not have the expected shape. */
 function decode(data: unknown): FromLab | undefined {
   if (typeof data !== 'string') return undefined;
   const value = parseAnswer(data);

@@ -1,7 +1,10 @@
-/** A file that somebody dropped or chose, as text. */
+/** Reads files that the user dropped or selected. */
 import { NotText, textOf, type WindowFile } from '../../src-main/api/index.ts';
 
-/** Rejects with a sentence that names the file, the line and the remedy. */
+/**
+ * Reads a file as text. If it is not valid text, rejects with an error that names the file, the line and the
+ * fix.
+ */
 export async function readTextFile(file: WindowFile): Promise<string> {
   const bytes = new Uint8Array(await file.arrayBuffer());
   try {

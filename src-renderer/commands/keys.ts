@@ -1,4 +1,6 @@
-/** Keys are written as people say them: `Ctrl+K`, `Shift+ArrowLeft`, `Space`, `?`, `E`. */
+/**
+ * Keys that are only modifiers. Shortcuts are named like `Ctrl+K`, `Shift+ArrowLeft`, `Space`, `?` or `E`.
+ */
 
 const MODIFIERS = new Set(['Control', 'Shift', 'Alt', 'Meta']);
 
@@ -8,13 +10,16 @@ export interface KeyPress {
   metaKey: boolean;
   altKey: boolean;
   shiftKey: boolean;
-  /** Where on the keyboard, `KeyD`. */
+  /** The physical key, such as `KeyD`. */
   code?: string;
 }
 
-/** Undefined for a modifier alone. Ctrl and Cmd are one; Shift counts only where it does not itself make the character. */
+/**
+ * Returns the shortcut name of a key press, or undefined for a modifier on its own. Cmd is treated as Ctrl.
+ * Shift is omitted for symbols such as `?`, where it is needed to type the character.
+ */
 export function keyName(press: KeyPress): string | undefined {
-  // With Alt some systems write other letters; what is meant is the key.
+  // On some systems Alt changes the typed character, so use the physical key.
   const letter = press.altKey && !press.ctrlKey ? /^Key([A-Z])$/.exec(press.code ?? '')?.[1] : undefined;
   if (letter) return press.shiftKey ? `Alt+Shift+${letter}` : `Alt+${letter}`;
   if (MODIFIERS.has(press.key) || press.key === 'Dead' || press.key === 'Unidentified') return undefined;
@@ -37,7 +42,7 @@ const SYMBOLS: Record<string, string> = {
   Delete: 'Del',
 };
 
-/** As printed on a key cap: `Shift ←`. */
+/** Formats a shortcut name for display, such as `Shift ←`. */
 export function keyLabel(key: string): string {
   return key
     .split(/\+(?=.)/)
@@ -46,14 +51,14 @@ export function keyLabel(key: string): string {
 }
 
 const TEXT_INPUTS = new Set(['text', 'search', 'number', 'email', 'url', 'password', 'tel', 'date', 'time']);
-/** Roles that take every key: they are typed into, or stand over the rest. */
+/** ARIA roles that consume all keys, because they accept typing or overlay the page. */
 const TAKES_ALL = '[role=menu],[role=menuitem],[role=listbox],[role=option],[role=dialog],[role=alertdialog]';
-/** Roles that are moved with arrows, Home and End and chosen with Space. */
+/** ARIA roles that use the arrow keys, Home and End to navigate, and Space or Enter to select. */
 const MOVED = '[role=radio],[role=slider],[role=tab],[role=separator]';
 const MOVING = new Set(['ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown', 'Home', 'End', 'Space', 'Enter']);
 const PRESSED = 'button,a[href],summary,input,[role=button],[role=row][tabindex],[role=switch]';
 
-/** Whether the focused element needs this key for itself. */
+/** Returns true if the focused element handles this key itself, so that it must not trigger a shortcut. */
 export function belongsToFocus(target: EventTarget | null, key: string): boolean {
   if (!(target instanceof HTMLElement)) return false;
   if (target.isContentEditable) return true;

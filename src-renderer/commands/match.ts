@@ -1,9 +1,9 @@
-/** No name that matches by its letters alone scores more, however many words were typed. */
+/** The upper bound for the score of a purely fuzzy match, in which the typed letters only appear in order. */
 const LETTERS_MAX = 25;
 
 /**
- * How well a name answers what was typed: every typed word must stand in it, best at the start of a word, else its letters in order.
- * Null where it does not match; larger is better.
+ * Scores how well `name` matches the query; higher is better. Each typed word must appear in the name,
+ * ideally at the start of a word, or at least as letters in order. Returns null if there is no match.
  */
 export function matchScore(typed: string, name: string): number | null {
   const words = typed.toLowerCase().split(/\s+/).filter(Boolean);
@@ -28,7 +28,10 @@ function lettersInOrder(word: string, text: string): boolean {
   return true;
 }
 
-/** What matches, best first; with nothing typed, everything in its own order. Letters in order count where no word does. */
+/**
+ * Returns the matching items, best first, or all items in their original order if the query is empty. Fuzzy
+ * matches are returned only if there is no substring match.
+ */
 export function rankMatches<T>(typed: string, items: readonly T[], nameOf: (item: T) => string): T[] {
   if (!typed.trim()) return [...items];
   const matches = items

@@ -3,7 +3,7 @@ import { useAnnouncer } from '../stores/announcer.ts';
 import { useSettingsStore } from '../stores/settings.ts';
 import { belongsToFocus, keyName } from './keys.ts';
 
-/** In the order in which palette and Help list them. */
+/** The command groups, in the order in which the command palette and Help list them. */
 export const COMMAND_GROUPS = [
   'Go to',
   'Run',
@@ -14,18 +14,21 @@ export const COMMAND_GROUPS = [
   'View',
   'Window',
 ] as const;
-/** What a key that is kept down does once. */
+/** Groups whose commands ignore key auto-repeat, so that holding a key runs the command only once. */
 const HOLDS_STILL: ReadonlySet<string> = new Set<CommandGroup>(['Cluster', 'Faults']);
 export type CommandGroup = (typeof COMMAND_GROUPS)[number];
 
 export interface CommandDefinition {
-  /** `cluster.kill`, stable: rebound keys are stored under it. */
+  /** A stable id such as `cluster.kill`. Custom key bindings are stored under it. */
   id: string;
   title: string;
   group: CommandGroup;
-  /** Its own keys; settings may replace them. */
+  /** The default shortcuts. The user's settings can override them. */
   keys: readonly string[];
-  /** true: can run; false: makes no sense here (absent from the palette); a sentence: why it cannot run now. */
+  /**
+   * Returns true if the command can run, false if it does not apply here (which hides it from the palette),
+   * or a string that explains why it is disabled.
+   */
   when?: () => boolean | string;
   run: () => unknown;
 }
@@ -40,7 +43,7 @@ export interface ListedCommand {
 
 const commands = shallowReactive(new Map<string, CommandDefinition>());
 
-/** Registers a command and returns what takes it away again. A later one of the same id replaces the earlier. */
+/** Registers a command, replacing any command with the same id. Returns a function that unregisters it. */
 export function defineCommand(definition: CommandDefinition): () => void {
   commands.set(definition.id, definition);
   return () => {
@@ -48,7 +51,7 @@ export function defineCommand(definition: CommandDefinition): () => void {
   };
 }
 
-/** Several at once; returns what takes them all away. */
+/** Registers several commands. Returns a function that unregisters them all. */
 export function defineCommands(definitions: readonly CommandDefinition[]): () => void {
   const disposers = definitions.map(defineCommand);
   return () => {
@@ -60,7 +63,7 @@ function keysOf(definition: CommandDefinition): readonly string[] {
   return useSettingsStore().keys[definition.id] ?? definition.keys;
 }
 
-/** Every command registered now, for palette and Help. */
+/** All currently registered commands, for the command palette and Help. */
 export const listedCommands = computed<ListedCommand[]>(() =>
   [...commands.values()].map((definition) => ({
     id: definition.id,
@@ -71,20 +74,23 @@ export const listedCommands = computed<ListedCommand[]>(() =>
   })),
 );
 
-/** As `when` of the definition; false for an unknown id. Reactive where `when` is. */
+/** Returns the result of the command's `when` (reactive if `when` is), or false if the id is unknown. */
 export function commandState(id: string): boolean | string {
   const definition = commands.get(id);
   if (!definition) return false;
   return definition.when ? definition.when() : true;
 }
 
-/** The first key of a command, as the user has it. */
+/** Returns the first shortcut of a command, taking custom key bindings into account. */
 export function commandKey(id: string): string | undefined {
   const definition = commands.get(id);
   return definition ? keysOf(definition)[0] : undefined;
 }
 
-/** Runs a command, or announces why it cannot run. Returns whether it ran. Failures are announced with their own words. */
+/**
+ * Runs a command, or announces why it is disabled. Returns true if the command was started. If it fails, its
+ * error message is announced.
+ */
 export function runCommand(id: string): boolean {
   const definition = commands.get(id);
   if (!definition) return false;
@@ -101,7 +107,7 @@ export function runCommand(id: string): boolean {
   return true;
 }
 
-/** The command that a key means now: one that can run before one that says why it cannot. */
+/** Returns the id of the command bound to `key`, preferring an enabled command over a disabled one. */
 export function commandForKey(key: string): string | undefined {
   let refused: string | undefined;
   for (const definition of [...commands.values()].reverse()) {
@@ -113,7 +119,10 @@ export function commandForKey(key: string): string | undefined {
   return refused;
 }
 
-/** Obeys keys on the whole window; silent in text fields and in widgets with keys of their own. Returns what ends it. */
+/**
+ * Handles keyboard shortcuts for the whole window, except in text fields and widgets that use the key
+ * themselves. Returns a function that removes the listener.
+ */
 export function listenForKeys(target: Window): () => void {
   const onKey = (event: KeyboardEvent): void => {
     if (event.defaultPrevented || event.isComposing) return;

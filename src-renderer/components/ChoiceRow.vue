@@ -1,14 +1,16 @@
 <script setup lang="ts" generic="V extends string | number">
 import { RadioGroupItem, RadioGroupRoot } from 'reka-ui';
 
-/** A few choices of which one holds, side by side. */
+/** A horizontal group of mutually exclusive options (a segmented control). */
 const props = defineProps<{
   label: string;
-  /** The choices speak for themselves: the label is only spoken, and shown on hovering. */
+  /**
+   * Hides the label when the options are self-explanatory. It remains as the tooltip and the accessible name.
+   */
   bare?: boolean;
   choices: readonly { value: V; label: string }[];
   disabled?: boolean;
-  /** Why it is disabled. */
+  /** Why the control is disabled. Shown as its tooltip. */
   reason?: string;
 }>();
 const model = defineModel<V>({ required: true });

@@ -3,12 +3,12 @@ import { computed } from 'vue';
 import { keyLabel } from '../commands/keys.ts';
 import { commandKey, commandState, runCommand } from '../commands/registry.ts';
 
-/** A button for a named command: shows its key, and while it cannot run says why. */
+/** A button that runs a registered command. It shows the shortcut and, while disabled, the reason. */
 const props = defineProps<{ command: string; label?: string; hideKey?: boolean }>();
 
 const state = computed(() => commandState(props.command));
 const key = computed(() => commandKey(props.command));
-/** On hovering: why not now; else what a button without words is called, and its key. */
+/** The tooltip: why the command is disabled, or else the label and shortcut of an icon-only button. */
 const title = computed(() => {
   if (typeof state.value === 'string') return `Not now: ${state.value}`;
   if (props.label === undefined) return undefined;

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Fact } from '../wording/message-fields.ts';
 
-/** Names and values, one a line. */
+/** A list of name-value pairs, one per line. */
 defineProps<{ facts: readonly Fact[] }>();
 </script>
 

@@ -1,15 +1,15 @@
 <script setup lang="ts">
-/** The figures that matter most, side by side above the charts. */
+/** A row of key metrics, shown above the charts. */
 defineProps<{
   figures: readonly {
     name: string;
     value: string;
     unit: string;
-    /** What it is, where its name does not say all. */
+    /** A tooltip that explains the metric, if its name is not enough. */
     about?: string | undefined;
-    /** Why it is to be taken with care. */
+    /** Why the value may be unreliable. */
     warning?: string | null;
-    /** To the moment behind it. */
+    /** Navigates to the point in the run that the value comes from. */
     go?: (() => unknown) | undefined;
   }[];
 }>();

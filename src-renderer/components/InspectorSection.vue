@@ -1,8 +1,11 @@
 <script setup lang="ts">
-/** A part of an inspector, divided from the next by one line. */
+/** A section of the inspector, separated from the next one by a line. */
 defineProps<{
   title?: string;
-  /** The moment that it speaks of, written as it is: headings are in capitals, units are not. */
+  /**
+   * The time that the section describes. It is separate from `title` because headings are upper-cased and
+   * units must not be.
+   */
   at?: string;
 }>();
 </script>

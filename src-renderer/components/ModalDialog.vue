@@ -8,7 +8,7 @@ import {
   DialogTitle,
 } from 'reka-ui';
 
-/** What is asked over the window. Its `class` says where it stands and how wide it may be. */
+/** A modal dialog. The `class` attribute sets its position and maximum width. */
 defineOptions({ inheritAttrs: false });
 defineProps<{ open: boolean; title: string }>();
 const emit = defineEmits<{ close: [] }>();

@@ -2,7 +2,11 @@
 import { computed } from 'vue';
 import type { NodeState } from '../../src-main/api/index.ts';
 
-/** Role as form: star, hollow where that leader cannot commit, dashed ring, thin dotted ring, disc, dotted square, triangle; bars while paused, a cross when down. */
+/**
+ * The icon for a node's role or status: a star for a leader (hollow if it cannot commit), a dashed ring for a
+ * candidate, a dotted ring for a pre-candidate, a dot for a follower, a dotted square for a learner, a
+ * triangle for a proposer, two bars if paused and a cross if down.
+ */
 const props = defineProps<{ node: Pick<NodeState, 'role' | 'status'>; cutOff?: boolean }>();
 
 const form = computed(() => {

@@ -7,7 +7,7 @@ import RoleGlyph from './RoleGlyph.vue';
 
 const run = useRunStore();
 interface Form {
-  /** Where it is no role. */
+  /** The label of a legend entry that is a status rather than a role. */
   word?: string;
   node: Pick<NodeState, 'role' | 'status'>;
 }

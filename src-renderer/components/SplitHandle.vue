@@ -3,11 +3,14 @@ import { computed } from 'vue';
 import { useAppearanceStore } from '../stores/appearance.ts';
 import { useSettingsStore } from '../stores/settings.ts';
 
-/** The line between a pane and the main one; drag it or use the arrow keys. The size is remembered under `name`. */
+/**
+ * The divider between a side pane and the main pane. It can be dragged or moved with the arrow keys. The size
+ * is saved in the settings under `name`.
+ */
 const props = defineProps<{
   name: string;
   label: string;
-  /** Which side of the handle the sized pane is on. */
+  /** The side of the handle on which the resizable pane is. */
   side: 'right' | 'bottom';
   minRem: number;
   maxRem: number;

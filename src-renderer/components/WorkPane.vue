@@ -4,8 +4,8 @@ import { useSettingsStore } from '../stores/settings.ts';
 import SplitHandle from './SplitHandle.vue';
 
 /**
- * How a view of a run fills the window: a toolbar, the data, and an inspector of 320–480 px beside it, whose width is remembered for all
- * views together.
+ * The layout of a run view: a toolbar, the main content, and an inspector that is 320–480 px wide. All views
+ * share the saved inspector width.
  */
 defineProps<{ inspectorLabel: string }>();
 

@@ -4,27 +4,31 @@ import type { ComputedRef, Ref } from 'vue';
 import { forgetTextWidths } from '../drawing/text-width.ts';
 import { useAppearanceStore } from '../stores/appearance.ts';
 
-/** Size of a drawing in its own pixels, of which 16 are one rem: a drawing grows with the density without knowing of it. */
+/**
+ * The size of a drawing in logical pixels (16 per rem), so that drawings scale with the UI density
+ * automatically.
+ */
 export interface SurfaceSize {
   readonly widthPx: number;
   readonly heightPx: number;
 }
 
-/** How many CSS pixels one pixel of a drawing has: 1, or 1.5 under the projector density. */
+/** Returns the number of CSS pixels per logical drawing pixel: 1, or 1.5 at projector density. */
 export function useDrawingScale(): ComputedRef<number> {
   const appearance = useAppearanceStore();
   return computed(() => appearance.tokens.rem / 16);
 }
 
 /**
- * For a canvas that is drawn anew with every frame. Chromium hands such a desynchronized canvas to the compositor in buffers that are used
- * again; any other, where there is no GPU, gets a new buffer a frame, and asking the system for that much memory takes longer than to draw.
+ * Returns the 2D context for a canvas that is redrawn every frame. Chromium reuses the compositor buffers of
+ * a desynchronized canvas. Without a GPU, any other canvas gets a new buffer per frame, and allocating it
+ * takes longer than drawing.
  */
 export function contextOf(canvas: HTMLCanvasElement): CanvasRenderingContext2D | null {
   return canvas.getContext('2d', { desynchronized: true });
 }
 
-/** The size of an element in drawing pixels. */
+/** Tracks the size of an element in logical drawing pixels. */
 export function useSurfaceSize(element: Ref<HTMLElement | null>): ComputedRef<SurfaceSize> {
   const { width, height } = useElementSize(element);
   const scale = useDrawingScale();
@@ -34,7 +38,7 @@ export function useSurfaceSize(element: Ref<HTMLElement | null>): ComputedRef<Su
   }));
 }
 
-/** What is painted with the next frame, for which the page is asked once, however many canvases there are. */
+/** The paint callbacks for the next frame. All canvases share one animation frame request. */
 const due = new Set<() => void>();
 
 function paintDue(): void {
@@ -44,8 +48,8 @@ function paintDue(): void {
 }
 
 /**
- * Draws on a canvas when something that the drawing read has changed: once a frame at most, never while the page is hidden (then there
- * are no frames), with device pixels and density taken care of.
+ * Redraws a canvas whenever `sources` or its size change, at most once per frame and never while the page is
+ * hidden. Scales the context for the device pixel ratio and the UI density.
  */
 export function useSurface(
   canvas: Ref<HTMLCanvasElement | null>,
@@ -74,7 +78,7 @@ export function useSurface(
     due.add(paint);
   }
   watch([sources, canvas, size, pixelRatio, scale], schedule, { immediate: true, flush: 'post' });
-  // Text drawn before its face was there would keep the wrong widths.
+  // Text that was measured before the fonts loaded has the wrong width, so clear the cache and redraw.
   void document.fonts.ready.then(() => {
     forgetTextWidths();
     schedule();

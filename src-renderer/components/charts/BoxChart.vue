@@ -9,19 +9,24 @@ import { useChart } from './chart.ts';
 import { logarithmicEnds } from './curves.ts';
 import { logarithmicTicks } from './logarithmic.ts';
 
-/** A box for each point of an experiment; what lies far from it is a dot, and leads to its trial. */
+/**
+ * One box of the box plot, for one configuration of an experiment. Outliers are dots that link to their
+ * trials.
+ */
 export interface BoxRow {
   readonly name: string;
   readonly colour: string;
-  /** Infinite where it falls on trials that were given up: drawn at the right edge. */
+  /**
+   * The box statistics. A value that falls on a timed-out trial is Infinity and is drawn at the right edge.
+   */
   readonly box: Box;
-  /** The same if they had ended when they were given up, which is the least that they took. */
+  /** The same statistics with each timed-out trial counted at its timeout, which gives a lower bound. */
   readonly least: Box;
-  /** Trials of the outliers, in the order of `box.outliers`. */
+  /** The trial of each outlier, in the order of `box.outliers`. */
   readonly outliers: readonly number[];
-  /** How many were given up. */
+  /** The number of trials that timed out. */
   readonly open: number;
-  /** The published middle half and median, where there is one. */
+  /** The published quartiles and median, if there are any. */
   readonly published: {
     readonly quarter: number;
     readonly median: number;
@@ -29,14 +34,14 @@ export interface BoxRow {
   } | null;
 }
 const props = defineProps<{ label: string; unit: string; quantity: string; rows: readonly BoxRow[] }>();
-/** `outlier`: its place among the row's; null where the box itself was pressed. */
+/** `outlier` is the index among the row's outliers, or null if the box itself was clicked. */
 const emit = defineEmits<{ choose: [row: number, outlier: number | null] }>();
 
 const look = useChartLook();
 const canvas = ref<HTMLCanvasElement | null>(null);
 const HIT_PX = 8;
 
-/** What has no end stands at the right edge. */
+/** Returns the x position of a value. Infinity is drawn at the right edge. */
 function placeOf(axis: Scale, value: number): number {
   return value === Infinity ? axis.right : axis.getPixelForValue(value);
 }
@@ -119,7 +124,10 @@ function configuration(): ChartConfiguration<'bar'> {
   };
 }
 
-/** What a bar alone does not tell: median, reach, outliers, and the published box as a dashed bracket above. */
+/**
+ * A plugin that turns the bars into box plots. It draws the median, whiskers and outliers, and the published
+ * quartiles as a dashed line above the box.
+ */
 function whiskers({ colour, scale }: ChartLook): Plugin<'bar'> {
   return {
     id: 'whiskers',
@@ -148,7 +156,7 @@ function whiskers({ colour, scale }: ChartLook): Plugin<'bar'> {
         line(x(box.low), y - half / 2, x(box.low), y + half / 2);
         if (box.high !== Infinity) line(x(box.high), y - half / 2, x(box.high), y + half / 2);
         else {
-          // It goes on, nobody knows how far.
+          // An arrowhead shows that the upper end is unknown.
           line(x(box.high) - half / 2, y - half / 2, x(box.high), y);
           line(x(box.high) - half / 2, y + half / 2, x(box.high), y);
         }

@@ -21,24 +21,27 @@ import type { DrawnChart } from './chart.ts';
 import ChartSql from './ChartSql.vue';
 import FiguresTable from './FiguresTable.vue';
 
-/** A chart under its title, with the table of its figures in its place where that is wanted, and ways to take it along. */
+/**
+ * Wraps a chart with its title, legend and export menu. With `asTable`, it shows the data table instead of
+ * the chart.
+ */
 const props = defineProps<{
   title: string;
-  /** What it is of, in a few words. */
+  /** A short description of what the chart shows. */
   about?: string;
   legend?: readonly LegendEntry[];
   table: ChartTable;
-  /** Everything that the chart was made of, one by one. */
+  /** Loads the raw data of the chart, with one row per trial. */
   raw?: () => Promise<ChartTable>;
   asTable: boolean;
-  /** What gives the same figures, and where to ask it. */
+  /** An SQL query that returns the same data. `sqlOf` names the file to run it on. */
   sql: string;
   sqlOf: string;
-  /** Where the figures come from: it goes with a picture that leaves the window. */
+  /** The source of the data, which is printed on exported images. */
   source?: string | undefined;
-  /** How files of it begin. */
+  /** The prefix for the names of exported files. */
   file: string;
-  /** The chart in the slot; nothing where there is nothing to draw. */
+  /** The chart in the slot, or null if there is nothing to draw. */
   chart?: { drawn(): DrawnChart | null } | null;
 }>();
 
@@ -60,7 +63,7 @@ async function saveRaw(): Promise<void> {
   }
 }
 
-/** In the colours of paper, whatever those of the window are. */
+/** Exports the chart in print colours, regardless of the current theme. */
 async function savePicture(form: 'png' | 'svg'): Promise<void> {
   const { EMBEDDED_FONTS } = await import('./embedded-fonts.ts');
   const content = await appearance.onPaper(() => {

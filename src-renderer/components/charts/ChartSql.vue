@@ -2,7 +2,7 @@
 import { useClipboard } from '@vueuse/core';
 import ModalDialog from '../ModalDialog.vue';
 
-/** The query that gives a chart's figures, to be read, copied and asked with any SQLite tool. */
+/** Shows the SQL query for a chart's data, so that the user can copy it and run it in any SQLite tool. */
 defineProps<{ open: boolean; title: string; sql: string; of: string }>();
 const emit = defineEmits<{ close: [] }>();
 const { copy, copied } = useClipboard();

@@ -9,16 +9,21 @@ import type { Bin, Curve } from './curves.ts';
 import { bandOf, binsOf, logarithmicEdges, logarithmicEnds, thinned } from './curves.ts';
 import { logarithmicTicks } from './logarithmic.ts';
 
-/** Distributions laid over each other, as distribution functions or as histograms. Pressing a place chooses the value there. */
+/**
+ * One distribution in the chart, which overlays several as CDFs or histograms. Clicking the chart selects the
+ * value at that position.
+ */
 export interface DistributionSeries {
   readonly name: string;
   readonly colour: string;
   readonly curve: Curve;
-  /** How many values it is made of, where a band is to say how well it is known. */
+  /** The sample size. If set, a confidence band is drawn. */
   readonly values?: number | null;
-  /** What stands on the curve; nothing for one that needs no name. */
+  /** The label drawn on the curve, if any. */
   readonly label?: string;
-  /** Figures of others: dashed, and only as a distribution function, because few of its values are known. */
+  /**
+   * True for published results. They are dashed and drawn only as a CDF, because only a few points are known.
+   */
   readonly published?: boolean;
 }
 const props = defineProps<{
@@ -26,7 +31,7 @@ const props = defineProps<{
   form: 'cdf' | 'histogram';
   series: readonly DistributionSeries[];
   unit: string;
-  /** What the values are: `time without a leader`. */
+  /** The name of the measured quantity, such as `leaderless time`. */
   quantity: string;
 }>();
 const emit = defineEmits<{ choose: [series: number, value: number] }>();
@@ -53,7 +58,7 @@ function configuration(): ChartConfiguration<'line'> {
       onClick: (event, items, chart) => {
         const axis = chart.scales['x'];
         const [item] = items;
-        // Behind the curves lie their bands.
+        // The datasets after the series are confidence bands, which cannot be selected.
         if (axis && item && item.datasetIndex < props.series.length && event.x !== null)
           emit('choose', item.datasetIndex, Number(axis.getValueForPixel(event.x)));
       },
@@ -120,7 +125,7 @@ interface Place {
   x: number;
   y: number;
 }
-/** What is 0 has no place on a logarithmic axis, and stands at its end. */
+/** Converts a CDF to chart points. A logarithmic axis cannot show 0, so values are clamped to `least`. */
 function rising(curve: Curve, least: number): Place[] {
   const [first] = curve;
   const places = curve.map(({ value, share }) => ({ x: Math.max(value, least), y: share * 100 }));
@@ -134,7 +139,7 @@ function steps(bins: readonly Bin[]): Place[] {
 
 type Datasets = Chart<'line'>['data']['datasets'];
 
-/** Between its two edges the whole distribution lies, with 95 % confidence. */
+/** Returns the two datasets that form the 95% confidence band of a series. */
 function bandsOf({ curve, colour, values }: DistributionSeries, least: number): Datasets {
   if (values === undefined || values === null) return [];
   const edge = (side: -1 | 1): Datasets[number] => ({
@@ -161,7 +166,8 @@ function update(chart: Chart<'line'>): void {
     borderColor: colour,
     backgroundColor: `${colour}${isFunction ? '' : '26'}`,
     fill: !isFunction,
-    // A bin holds until the next one begins; of published curves nobody knows more than some points.
+    // Bins and small samples are drawn as steps. Published curves are interpolated, because only a few points
+    // are known.
     stepped: published || (isFunction && curve.length > 60) ? false : ('before' as const),
     borderWidth: (published ? 1.25 : 1.75) * scale,
     borderDash: published ? [3 * scale, 3 * scale] : [],

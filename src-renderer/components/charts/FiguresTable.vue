@@ -3,7 +3,7 @@ import { computed } from 'vue';
 import type { ChartTable } from './chart-table.ts';
 import { readCell } from './chart-table.ts';
 
-/** The figures of a chart. Of very many the first stand here; a CSV file has all. */
+/** Shows a chart's data as a table of at most `ROWS_MAX` rows. The CSV export contains all rows. */
 const props = defineProps<{ label: string; table: ChartTable }>();
 const ROWS_MAX = 1_000;
 const rows = computed(() => props.table.rows.slice(0, ROWS_MAX));

@@ -1,19 +1,22 @@
-/** What a box plot draws of some values (Tukey, Exploratory Data Analysis, 1977). Pure. */
+/** Computes box plot statistics (Tukey, Exploratory Data Analysis, 1977). */
 
 export interface Box {
-  /** The outermost values within one and a half boxes' widths of the box. */
+  /** The ends of the whiskers: the outermost values within 1.5 interquartile ranges of the box. */
   readonly low: number;
   readonly high: number;
   readonly quarter: number;
   readonly median: number;
   readonly threeQuarters: number;
-  /** Positions of the values beyond, the largest first. */
+  /** The indexes of the values beyond the whiskers, largest value first. */
   readonly outliers: readonly number[];
 }
 
 const REACH = 1.5;
 
-/** Null without values. Values that are null are left out, and Infinity is one that was given up before it came; positions are those in the list given. */
+/**
+ * Computes the box plot statistics, or returns null if there are no values. Nulls are ignored, and Infinity
+ * represents a trial that timed out. Outlier indexes refer to `values`.
+ */
 export function boxOf(values: readonly (number | null)[]): Box | null {
   const sorted = values
     .flatMap((value, at) => (value === null ? [] : [{ value, at }]))

@@ -1,12 +1,12 @@
-/** A selection on the chart of trials, between what it says and where it lies. Pure. */
+/** Converts a rectangular selection (a brush) on the trials chart between data ranges and pixels. */
 
-/** From and to, both included. */
+/** The selected ranges of trial numbers and values. Both ends are inclusive. */
 export interface Brush {
   readonly trials: readonly [number, number];
   readonly values: readonly [number, number];
 }
 
-/** Where a plot lies on its canvas, in pixels, and the ends of its axes; that of values is logarithmic. */
+/** The pixel bounds of a plot on its canvas, and the ranges of its axes. The value axis is logarithmic. */
 export interface PlotPlace {
   readonly left: number;
   readonly top: number;
@@ -16,7 +16,7 @@ export interface PlotPlace {
   readonly values: readonly [number, number];
 }
 
-/** What lies between two corners; beyond the plot it ends at its edge. */
+/** Returns the selection between two corners given in pixels, clamped to the plot. */
 export function brushBetween(
   [oneX, oneY]: readonly [number, number],
   [otherX, otherY]: readonly [number, number],

@@ -3,11 +3,11 @@ import type { ComputedRef } from 'vue';
 import type { ColourName } from '../../drawing/tokens.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
 
-/** Colours and sizes of a chart, from the tokens. */
+/** The colours, fonts and scale of a chart, derived from the design tokens. */
 export interface ChartLook {
   readonly colour: Record<ColourName, string>;
   readonly scale: number;
-  /** It leaves the window: every axis says what it counts. */
+  /** True if the chart is being exported, in which case every axis gets a full title. */
   readonly isOnPaper: boolean;
   readonly mono: { family: string; size: number };
   readonly sans: { family: string; size: number };
@@ -27,7 +27,7 @@ export function useChartLook(): ComputedRef<ChartLook> {
   });
 }
 
-/** What every tooltip of a chart looks like. */
+/** Returns the tooltip style that all charts share. */
 export function tooltipLook(look: ChartLook): object {
   return {
     animation: false,

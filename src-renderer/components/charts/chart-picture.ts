@@ -1,19 +1,19 @@
-/** A chart as a picture that leaves the window: under its title and its legend, on a white page. */
+/** Exports a chart as a PNG or SVG image with its title and legend on a white background. */
 import { escaped } from '../../wording/escape-markup.ts';
 import type { DrawnChart } from './chart.ts';
 
 export interface LegendEntry {
   readonly name: string;
   readonly colour: string;
-  /** How it is drawn; a filled square unless said. */
+  /** The style of the swatch. Default: a filled square. */
   readonly form?: 'line' | 'dashed' | 'band';
 }
 
-/** What stands above a chart that leaves the window. */
+/** The title, legend and source line of an exported chart. */
 export interface ChartHead {
   readonly title: string;
   readonly legend: readonly LegendEntry[];
-  /** Where the figures come from, below the chart. */
+  /** The source of the data, printed below the chart. */
   readonly source?: string;
 }
 
@@ -22,7 +22,7 @@ export interface PictureColours {
   readonly ink: string;
 }
 
-/** How wide a text is in a font. */
+/** Returns the width of `text` in `font`, in pixels. */
 export type Measure = (text: string, font: string) => number;
 
 const LINE_PX = 22;
@@ -34,11 +34,11 @@ const LEGEND_FONT = "400 13px 'Inter Variable', sans-serif";
 
 interface Placed extends LegendEntry {
   readonly x: number;
-  /** The middle of its line. */
+  /** The vertical centre of the entry's line. */
   readonly y: number;
 }
 
-/** The legend goes on beside the title, and on as many lines as it needs. */
+/** Lays out the legend, which starts next to the title and wraps onto as many lines as it needs. */
 function headOf({ title, legend }: ChartHead, widthPx: number, measure: Measure) {
   const placed: Placed[] = [];
   let x = MARGIN_PX + measure(title, TITLE_FONT) + 20;
@@ -57,7 +57,7 @@ function headOf({ title, legend }: ChartHead, widthPx: number, measure: Measure)
 
 const DASHES = '4 3';
 
-/** The chart under its title, as PNG. */
+/** Renders the chart with its title and legend as a PNG. */
 export function pictureOf(
   head: ChartHead,
   { canvas, drawing }: DrawnChart,
@@ -101,8 +101,8 @@ export function pictureOf(
 }
 
 /**
- * The same as SVG.
- * @param style rules that bring the fonts along
+ * Renders the chart with its title and legend as an SVG document.
+ * @param style CSS rules that embed the fonts.
  */
 export function vectorOf(
   head: ChartHead,

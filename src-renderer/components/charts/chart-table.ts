@@ -1,16 +1,16 @@
-/** The figures behind a chart: what its table twin shows, and what goes into a CSV file. */
+/** The data behind a chart, for its table view and for CSV export. */
 import { csvLine } from '../../../src-main/api/index.ts';
 import { formatMs } from '../../wording/time.ts';
 
 export interface TableColumn {
   readonly name: string;
-  /** How a number of it reads; absent: a duration in ms, to three digits. */
+  /** Formats a number in this column. Default: a duration in ms with three significant digits. */
   readonly read?: (value: number) => string;
 }
 
 export interface TableRow {
   readonly cells: readonly (string | number | null)[];
-  /** To its moment in the trace; its first cell is a button then. */
+  /** Navigates to the row's time in the trace. If set, the first cell is a button. */
   readonly go?: () => unknown;
 }
 

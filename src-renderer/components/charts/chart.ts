@@ -32,21 +32,22 @@ Chart.register(
   Tooltip,
 );
 
-/** A chart as it can be taken out of the window. */
+/** A chart rendered for export. */
 export interface DrawnChart {
-  /** Its pixels, finer than those of the screen. */
+  /** The bitmap, at a higher resolution than the screen. */
   readonly canvas: HTMLCanvasElement;
-  /** The same as SVG, `width` × `height` large, without the element around it. */
+  /** The SVG markup and its size, without the enclosing `<svg>` element. */
   readonly drawing: { readonly width: number; readonly height: number; readonly markup: string };
 }
 
 /**
- * A chart on a canvas, made anew of its configuration whenever that changes its form (theme, density) and updated in place when only its data
- * do. Nothing is animated; the chart is destroyed with the component.
+ * Manages a Chart.js chart on a canvas. The chart is recreated when its configuration changes (theme,
+ * density) and updated in place when only its data changes. It is never animated, and is destroyed with the
+ * component.
  *
- * @param configure reads only what gives the chart its form
- * @param update puts the newest data into the chart; what it reads is watched
- * @returns what draws it for somebody to keep; null while there is none
+ * @param configure Returns the configuration. It must not read the data.
+ * @param update Copies the latest data into the chart. Its reactive dependencies are watched.
+ * @returns A function that renders the chart for export, or returns null if there is no chart yet.
  */
 export function useChart<T extends ChartType>(
   canvas: Ref<HTMLCanvasElement | null>,
@@ -84,10 +85,10 @@ export function useChart<T extends ChartType>(
   };
 }
 
-/** A column of a printed page is some 8 cm wide, and the chart some 800 px. */
+/** Gives print resolution for a chart of about 800 px in a printed column of about 8 cm. */
 const PIXEL_RATIO = 3;
 
-/** Draws the chart once more, for print. */
+/** Renders the chart again at print resolution. */
 function pixelsOf<T extends ChartType>(
   configuration: ChartConfiguration<T>,
   update: (chart: Chart<T>) => void,
@@ -104,12 +105,12 @@ function pixelsOf<T extends ChartType>(
   copy.width = canvas.width;
   copy.height = canvas.height;
   copy.getContext('2d')?.drawImage(canvas, 0, 0);
-  // This empties its canvas.
+  // Destroying the chart clears its canvas, hence the copy above.
   chart.destroy();
   return copy;
 }
 
-/** A chart that follows no window. */
+/** Creates a fixed-size chart that is not attached to the page. */
 function drawnOn<T extends ChartType>(
   canvas: HTMLCanvasElement,
   configuration: ChartConfiguration<T>,
@@ -126,7 +127,7 @@ function drawnOn<T extends ChartType>(
   });
 }
 
-/** Draws it on something that writes it down. */
+/** Renders the chart as SVG markup by recording its drawing calls. */
 function markupOf<T extends ChartType>(
   configuration: ChartConfiguration<T>,
   update: (chart: Chart<T>) => void,
@@ -141,7 +142,7 @@ function markupOf<T extends ChartType>(
   });
   const chart = drawnOn(context.canvas as unknown as HTMLCanvasElement, configuration, 1);
   update(chart);
-  // Lines are otherwise drawn as `Path2D`, of which nobody can read what is in it.
+  // Without `segment`, Chart.js draws lines as `Path2D` objects, whose contents cannot be read.
   for (const dataset of chart.data.datasets) Object.assign(dataset, { segment: {} });
   const begun = context.markup.length;
   chart.update('none');

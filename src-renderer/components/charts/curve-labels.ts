@@ -1,4 +1,7 @@
-/** Names on the curves themselves, as near to their ends as there is room, so that nobody has to match colours. */
+/**
+ * Draws labels directly on curves, as close to their ends as space allows, so that readers need not match
+ * colours.
+ */
 import type { Chart, Plugin } from 'chart.js';
 import type { ChartLook } from './chart-look.ts';
 
@@ -16,10 +19,10 @@ function isIn(
   return x >= left && x <= left + width && y >= top && y <= top + height;
 }
 
-/** Close enough together that no curve passes a name unseen. */
+/** The sampling distance along a curve. It is small enough to detect every curve that crosses a label. */
 const STEP_PX = 6;
 
-/** Places along a curve, also between its points. */
+/** Returns sample positions along a curve, interpolated between its points. */
 function along(points: readonly { readonly x: number; readonly y: number }[]): { x: number; y: number }[] {
   return points.flatMap((point, at) => {
     const next = points[at + 1] ?? point;
@@ -32,7 +35,7 @@ function along(points: readonly { readonly x: number; readonly y: number }[]): {
   });
 }
 
-/** From the end back: where along a curve a name is tried. */
+/** Candidate label positions as fractions of the curve, tried from its end backwards. */
 const PLACES = [1, 0.97, 0.93, 0.88, 0.8, 0.72, 0.64, 0.56, 0.48, 0.4, 0.3, 0.2];
 const GAP_PX = 7;
 
@@ -45,7 +48,10 @@ function meet(one: Box, other: Box): boolean {
   );
 }
 
-/** The first place at which the name lies within the plot, on no other and on no curve; beside its own, else above or below it. */
+/**
+ * Returns the first label position that is inside the plot and overlaps no other label or curve, or null if
+ * there is none. At each point, it tries beside the curve first, then above and below it.
+ */
 export function placeLabel(
   points: readonly { readonly x: number; readonly y: number }[],
   size: { readonly width: number; readonly height: number },
@@ -76,7 +82,10 @@ export function placeLabel(
   return null;
 }
 
-/** @param names of the first datasets, in their order; null for one that needs none */
+/**
+ * A Chart.js plugin that labels curves.
+ * @param names Returns the label of each dataset, in order, or null for a dataset without one.
+ */
 export function curveLabels(
   names: () => readonly (string | null)[],
   { colour, sans, scale }: ChartLook,
@@ -107,7 +116,8 @@ export function curveLabels(
         ctx.globalAlpha = 1;
         ctx.fillStyle = colour.t1;
         ctx.fillText(name, box.left, box.top + box.height / 2);
-        // The name is in ink, because not every hue can be read as text; the line below it has the curve's.
+        // The text uses the normal text colour, because some hues are hard to read. The underline has the
+        // curve's colour.
         ctx.fillStyle = dataset.borderColor as string;
         ctx.fillRect(box.left, box.top + box.height - 1, box.width, 2 * scale);
       }

@@ -1,24 +1,32 @@
-/** Distributions as charts draw them: how large a share of the values is at most so large. Pure. */
+/** Functions on empirical cumulative distribution functions (CDFs), which the charts call curves. */
 
 export interface CurvePoint {
   readonly value: number;
-  /** The share of all values, those never reached included; 0 to 1. */
+  /**
+   * The fraction (0 to 1) of all samples that are at most `value`. Timed-out samples count towards the total.
+   */
   readonly share: number;
 }
-/** In rising order. */
+/** The points of a CDF, in ascending order. */
 export type Curve = readonly CurvePoint[];
 
-/** `open`: how many more there are that were given up before they had a value, and so lie behind all others. */
+/**
+ * Builds the CDF of `values`. `open` is the number of additional samples that timed out, which rank above all
+ * values.
+ */
 export function curveOfValues(values: readonly number[], open = 0): Curve {
   const sorted = Float64Array.from(values).sort();
   const all = sorted.length + open;
   return Array.from(sorted, (value, at) => ({ value, share: (at + 1) / all }));
 }
 
-/** So many points tell a curve as well as all of them, at the size of a window. */
+/** The maximum number of points to draw. More make no visible difference at screen size. */
 const DRAWN_MAX = 400;
 
-/** What is drawn of a curve: both ends, and what lies evenly between them. Bins and quantiles are made of the whole. */
+/**
+ * Downsamples a curve evenly for drawing, keeping both ends. Compute bins and quantiles from the full curve
+ * instead.
+ */
 export function thinned(curve: Curve): Curve {
   if (curve.length <= DRAWN_MAX) return curve;
   const step = (curve.length - 1) / (DRAWN_MAX - 1);
@@ -27,7 +35,7 @@ export function thinned(curve: Curve): Curve {
   );
 }
 
-/** The curve of values that were counted by classes, each up to `toMs`. */
+/** Builds a CDF from histogram buckets, each with the upper bound `toMs`. */
 export function curveOfClasses(classes: readonly { toMs: number; count: number }[]): Curve {
   const all = classes.reduce((sum, { count }) => sum + count, 0);
   let upTo = 0;
@@ -37,16 +45,21 @@ export function curveOfClasses(classes: readonly { toMs: number; count: number }
   });
 }
 
-/** 1.36: so far, over the square root of their number, do values stray from what they are drawn of, in 95 of 100 cases. */
+/**
+ * About 1.36. With 95% confidence, an empirical CDF of n samples is within this value / √n of the true CDF.
+ */
 const STRAY = Math.sqrt(Math.log(2 / 0.05) / 2);
 
-/** An edge of the band in which the whole distribution lies with 95 % confidence (Dvoretzky, Kiefer, Wolfowitz; Massart). */
+/**
+ * Returns the lower or upper edge of the 95% confidence band of a CDF (Dvoretzky, Kiefer, Wolfowitz;
+ * Massart).
+ */
 export function bandOf(curve: Curve, values: number, side: -1 | 1): Curve {
   const by = (side * STRAY) / Math.sqrt(Math.max(1, values));
   return curve.map(({ value, share }) => ({ value, share: Math.min(1, Math.max(0, share + by)) }));
 }
 
-/** The share of the values that are at most `value`. */
+/** Returns the fraction of samples that are at most `value`. */
 export function shareAt(curve: Curve, value: number): number {
   let low = 0;
   let high = curve.length;
@@ -58,12 +71,12 @@ export function shareAt(curve: Curve, value: number): number {
   return curve[low - 1]?.share ?? 0;
 }
 
-/** The smallest value that at least this share does not exceed; null where that many never had one. */
+/** Returns the quantile for the fraction `share`, or null if it falls among the samples that timed out. */
 export function quantileOf(curve: Curve, share: number): number | null {
   return curve.find((point) => point.share >= share - 1e-9)?.value ?? null;
 }
 
-/** The ends of a logarithmic axis that has room for all: 1, 2 or 5 of a decade. */
+/** Returns a logarithmic axis range that contains all curves. Each end is 1, 2 or 5 times a power of ten. */
 export function logarithmicEnds(curves: readonly Curve[]): { min: number; max: number } {
   let [low, high] = [Infinity, 0];
   for (const curve of curves) {
@@ -90,19 +103,19 @@ function roundAbove(value: number): number {
   return (ROUND.find((part) => part * decade >= value * (1 - 1e-9)) ?? 10) * decade;
 }
 
-/** Edges of bins that are equally wide on a logarithmic axis, both ends included. */
+/** Returns the edges of bins that are equally wide on a logarithmic axis, including both ends. */
 export function logarithmicEdges({ min, max }: { min: number; max: number }, bins: number): number[] {
   return Array.from({ length: bins + 1 }, (_, at) => min * (max / min) ** (at / bins));
 }
 
 export interface Bin {
-  /** Not included. */
+  /** The lower edge, exclusive. */
   readonly from: number;
   readonly to: number;
   readonly share: number;
 }
 
-/** What lies below the first edge counts in the first bin. */
+/** Converts a CDF to histogram bins. Values below the first edge are counted in the first bin. */
 export function binsOf(curve: Curve, edges: readonly number[]): Bin[] {
   let before = 0;
   return edges.slice(1).map((to, at) => {
@@ -113,7 +126,7 @@ export function binsOf(curve: Curve, edges: readonly number[]): Bin[] {
   });
 }
 
-/** Which of the values is nearest on a logarithmic axis; -1 without values. */
+/** Returns the index of the value that is nearest on a logarithmic scale, or -1 if there are no values. */
 export function nearest(values: readonly (number | null)[], value: number): number {
   let found = -1;
   let least = Infinity;
@@ -127,14 +140,20 @@ export function nearest(values: readonly (number | null)[], value: number): numb
   return found;
 }
 
-/** The largest distance between two distribution functions that are known whole (Kolmogorov and Smirnov): it lies at a value of one of them. */
+/**
+ * Returns the Kolmogorov–Smirnov distance between two complete CDFs. The maximum is always at a point of one
+ * of them.
+ */
 export function distanceBetween(one: Curve, other: Curve): number | null {
   if (one.length === 0 || other.length === 0) return null;
   const distanceAt = ({ value }: CurvePoint): number => Math.abs(shareAt(one, value) - shareAt(other, value));
   return [one, other].flat().reduce((most, point) => Math.max(most, distanceAt(point)), 0);
 }
 
-/** The same to one of which only some points are known, such as a published curve: looked at where these lie. */
+/**
+ * Returns the largest distance to a CDF of which only some points are known, such as a published curve. The
+ * distance is evaluated only at those points.
+ */
 export function distanceTo(curve: Curve, other: Curve): number | null {
   if (curve.length === 0 || other.length === 0) return null;
   return other.reduce((most, { value, share }) => Math.max(most, Math.abs(shareAt(curve, value) - share)), 0);

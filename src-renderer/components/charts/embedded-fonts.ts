@@ -1,4 +1,7 @@
-/** The fonts of the window as rules that a drawing carries with it: it looks the same on machines that do not have them. */
+/**
+ * The app's fonts as `@font-face` rules to embed in an exported SVG, so that it looks the same on machines
+ * without them.
+ */
 import sans from '@fontsource-variable/inter/files/inter-latin-wght-normal.woff2?inline';
 import mono from '@fontsource-variable/jetbrains-mono/files/jetbrains-mono-latin-wght-normal.woff2?inline';
 

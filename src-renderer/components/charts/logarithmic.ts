@@ -2,10 +2,10 @@ import type { Scale } from 'chart.js';
 import { count } from '../../wording/figures.ts';
 
 const ROUND = new Set([1, 2, 5]);
-/** Over more decades than these only their beginnings have a line. */
+/** An axis that spans more decades than this has grid lines only at powers of ten. */
 const DECADES_MAX = 3.5;
 
-/** Lines of a logarithmic axis at 1, 2 and 5 of each decade, and how they read. */
+/** Places the ticks of a logarithmic axis at 1, 2 and 5 times each power of ten, and formats their labels. */
 export const logarithmicTicks = {
   afterBuildTicks(axis: Scale): void {
     const isLong = Math.log10(axis.max / axis.min) > DECADES_MAX;

@@ -1,4 +1,6 @@
-/** What lies behind a chart over time: faults as bands with their names, elections as thin lines. */
+/**
+ * The background annotations of a time-series chart: faults as labelled bands and elections as thin lines.
+ */
 import type { Chart, Plugin } from 'chart.js';
 import type { ElectionRow, FaultRow } from '../../../src-main/api/index.ts';
 import { isInstant } from '../../drawing/spans.ts';
@@ -11,7 +13,10 @@ export interface ChartMarks {
   readonly endNs: number;
 }
 
-/** A plugin of one chart, whose x axis counts seconds; `marks` gives the newest each time the chart is drawn. */
+/**
+ * Creates a Chart.js plugin that draws faults and elections behind a chart whose x axis is in seconds.
+ * `marks` is called on every draw.
+ */
 export function marksPlugin<T extends 'line' | 'bar'>(
   marks: () => ChartMarks,
   look: ChartLook,
@@ -34,7 +39,7 @@ export function marksPlugin<T extends 'line' | 'bar'>(
         const left = x(fault.fromNs);
         const width = Math.max(x(fault.toNs ?? endNs) - left, 1);
         ctx.fillStyle = look.colour.fault;
-        // What was over at once is a line.
+        // An instantaneous fault is only a thin line, so it needs more opacity.
         ctx.globalAlpha = isInstant(fault) ? 0.6 : 0.1;
         ctx.fillRect(left, chartArea.top, width, chartArea.bottom - chartArea.top);
         ctx.globalAlpha = 1;

@@ -1,12 +1,15 @@
-/** Turns buckets of operations into the latency and throughput lines of the Latency view, the Cluster view and the report. Pure. */
+/**
+ * Converts buckets of operations into the latency and throughput series for the Latency view, the Cluster
+ * view and the report.
+ */
 import type { OperationBucket } from '../../../src-main/api/index.ts';
 import { STEPS_NS } from '../../drawing/ticks.ts';
 import { median } from './series.ts';
 
 export interface TimePoint {
-  /** Seconds since the run began. */
+  /** Seconds since the start of the run. */
   readonly x: number;
-  /** null: a gap in the line. */
+  /** The value, or null for a gap in the line. */
   readonly y: number | null;
 }
 
@@ -28,15 +31,22 @@ export interface OperationSeries {
 }
 
 const SECOND_NS = 1e9;
-/** With this many operations in an interval, one more or less changes the rate by only 5 %. */
+/** With this many operations in an interval, one operation more or less changes the rate by only 5%. */
 const OPERATIONS_PER_INTERVAL = 20;
-/** Enough for intervals of a second or more: wider ones would hide an outage, and clients' rates are usually whole numbers per second. */
+/**
+ * The minimum for intervals of a second or more. It is lower because wider intervals would hide an outage,
+ * and client rates are usually whole numbers per second.
+ */
 const OPERATIONS_PER_LONG_INTERVAL = 4;
 const INTERVALS_MIN = 8;
-/** A latency line breaks at a gap this many times as long as the usual one. */
+/** A latency line breaks at a gap that is this many times as long as the median gap. */
 const GAP_FACTOR = 3;
 
-/** @param buckets of equal width, in order and without holes @param endNs where the recording ends */
+/**
+ * Builds the latency and throughput series.
+ * @param buckets Contiguous buckets of equal width, in order.
+ * @param endNs The end of the recording.
+ */
 export function operationSeries(buckets: readonly OperationBucket[], endNs: number): OperationSeries {
   const recorded = buckets.filter(({ fromNs }) => fromNs < endNs);
   const served = recorded.filter(({ acknowledged }) => acknowledged > 0);
@@ -63,13 +73,13 @@ export function operationSeries(buckets: readonly OperationBucket[], endNs: numb
   };
 }
 
-/** Whether no line segment touches this point, so that it must be drawn as a dot. */
+/** Returns true if no line segment touches this point, so that it must be drawn as a dot. */
 export function isIsolated(points: readonly TimePoint[], at: number): boolean {
   const hasValue = (position: number): boolean => typeof points[position]?.y === 'number';
   return hasValue(at) && !hasValue(at - 1) && !hasValue(at + 1);
 }
 
-/** In seconds. */
+/** Returns the midpoint of a bucket, in seconds. */
 function middleOf({ fromNs, toNs }: OperationBucket, endNs: number): number {
   return (fromNs + Math.min(toNs, endNs)) / 2 / SECOND_NS;
 }
@@ -90,9 +100,10 @@ function latencyLine(
 }
 
 /**
- * Counting in intervals that hold only one or two operations turns a steady load into a sawtooth, so the width follows the load.
+ * Chooses the width of the throughput intervals to suit the load. Intervals with only one or two operations
+ * would turn a steady load into a sawtooth.
  *
- * @param spacingNs the usual time between two acknowledgements; null if there are too few
+ * @param spacingNs The typical time between two acknowledgements, or null if there are too few.
  */
 function intervalWidth(buckets: readonly OperationBucket[], spacingNs: number | null): number {
   const [first] = buckets;
@@ -109,7 +120,10 @@ function intervalWidth(buckets: readonly OperationBucket[], spacingNs: number | 
   return widths.find(isEnough) ?? Math.max(...widths);
 }
 
-/** An interval at either end counts only the time that was recorded, and is left out if that is less than half of it. */
+/**
+ * Computes the rate in each interval. An interval at either end counts only its recorded time, and is omitted
+ * if less than half of it was recorded.
+ */
 function throughput(
   buckets: readonly OperationBucket[],
   intervalNs: number,
