@@ -53,8 +53,7 @@ interface Subscription {
 
 const RECONNECT_MS = [250, 500, 1_000, 2_000];
 const OPEN_WAIT_MS = 5_000;
-const LOST =
-  'The lab cannot be reached. Is the command that serves this window still running? The window keeps trying.';
+const LOST = 'Cannot reach the lab. Check that the server is still running. Trying to reconnect…';
 
 /**
  * Implements the lab API over a single WebSocket. After a disconnect, it reconnects and renews its
@@ -118,12 +117,14 @@ export class SocketBridge implements WindowBridge {
       if ('runId' in answer && typeof answer.runId === 'string') return { runId: answer.runId };
       if ('error' in answer && typeof answer.error === 'string') throw new Error(answer.error);
     }
-    throw new Error('The lab did not say what became of the file.');
+    throw new Error('The lab sent an unexpected response to the file upload.');
   }
 
   saveReport({ name, format, html }: WindowReport): Promise<{ saved: boolean }> {
     if (format === 'pdf')
-      return Promise.reject(new Error('A browser makes PDF itself: save the HTML, open it and print it.'));
+      return Promise.reject(
+        new Error('To get a PDF in a browser, save the report as HTML, then open it and print it.'),
+      );
     this.#world.handOut(`${name}.html`, html);
     return Promise.resolve({ saved: true });
   }
@@ -163,7 +164,7 @@ export class SocketBridge implements WindowBridge {
     const calls = [...this.#calls.values()];
     this.#calls.clear();
     for (const { reject } of calls) {
-      reject(new Error('The connection to the lab was lost; nobody knows whether this took effect.'));
+      reject(new Error('The connection to the lab was lost. The action may or may not have taken effect.'));
     }
     const delay = RECONNECT_MS[Math.min(this.#attempt, RECONNECT_MS.length - 1)] ?? 2_000;
     this.#attempt++;

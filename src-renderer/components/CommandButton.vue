@@ -10,7 +10,7 @@ const state = computed(() => commandState(props.command));
 const key = computed(() => commandKey(props.command));
 /** The tooltip: why the command is disabled, or else the label and shortcut of an icon-only button. */
 const title = computed(() => {
-  if (typeof state.value === 'string') return `Not now: ${state.value}`;
+  if (typeof state.value === 'string') return `Unavailable: ${state.value}`;
   if (props.label === undefined) return undefined;
   return key.value === undefined ? props.label : `${props.label} (${keyLabel(key.value)})`;
 });

@@ -30,10 +30,8 @@ defineProps<{
           :type="figure.go ? 'button' : undefined"
           class="font-mono text-title font-semibold tabular-nums"
           :class="figure.go && 'cursor-pointer hover:underline'"
-          :title="figure.go ? 'Show what is behind it' : undefined"
-          :aria-label="
-            figure.go ? `${figure.name} ${figure.value} ${figure.unit}: show what is behind it` : undefined
-          "
+          :title="figure.go ? 'Show details' : undefined"
+          :aria-label="figure.go ? `${figure.name} ${figure.value} ${figure.unit}: show details` : undefined"
           @click="figure.go?.()"
           >{{ figure.value }}</component
         >

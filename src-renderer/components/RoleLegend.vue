@@ -29,7 +29,7 @@ function titleOf({ word, node }: Form): string {
 </script>
 
 <template>
-  <ul class="flex items-center gap-3 text-t2" aria-label="Forms of roles">
+  <ul class="flex items-center gap-3 text-t2" aria-label="Role symbols">
     <li
       v-for="form in FORMS"
       :key="form.word ?? form.node.role"

@@ -31,7 +31,7 @@ const width = computed(
     </div>
     <SplitHandle
       name="inspector"
-      label="Width of the inspector"
+      label="Inspector width"
       side="right"
       :min-rem="MIN_REM"
       :max-rem="MAX_REM"

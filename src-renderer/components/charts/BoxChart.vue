@@ -84,7 +84,7 @@ function configuration(): ChartConfiguration<'bar'> {
           },
           title: {
             display: true,
-            text: isOnPaper ? `${props.quantity}${unit}, logarithmic` : props.unit,
+            text: isOnPaper ? `${props.quantity}${unit}, log scale` : props.unit,
             color: colour.t3,
             font: sans,
           },
@@ -106,15 +106,15 @@ function configuration(): ChartConfiguration<'bar'> {
                 row.box[part] === Infinity
                   ? `at least ${formatMs(row.least[part])}`
                   : formatMs(row.box[part]);
-              return `median ${read('median')} ${props.unit}, half between ${read('quarter')} and ${read('threeQuarters')}`;
+              return `median ${read('median')} ${props.unit}, quartiles ${read('quarter')} and ${read('threeQuarters')}`;
             },
             footer: ([item]) => {
               const { outliers = [], open = 0 } = props.rows[item?.dataIndex ?? -1] ?? {};
               return [
-                ...(open === 0 ? [] : [`${open} were given up, and stand at the right edge`]),
+                ...(open === 0 ? [] : [`${open} timed out (shown at the right edge)`]),
                 ...(outliers.length === 0
                   ? []
-                  : [`${outliers.length} far from it. Press one to see its trial`]),
+                  : [`Outliers: ${outliers.length}. Click one to see its trial`]),
               ];
             },
           },

@@ -107,28 +107,28 @@ async function savePicture(form: 'png' | 'svg'): Promise<void> {
       <DropdownMenuRoot>
         <DropdownMenuTrigger
           class="button button-bare shrink-0 text-t2"
-          :aria-label="`Take along: ${title}`"
-          title="PNG, SVG, CSV or SQL"
+          :aria-label="`Export: ${title}`"
+          title="Export as PNG, SVG, CSV or SQL"
         >
           <Download class="size-4" :stroke-width="1.5" aria-hidden="true" />
         </DropdownMenuTrigger>
         <DropdownMenuPortal>
           <DropdownMenuContent class="menu" align="end" :side-offset="4">
             <DropdownMenuItem class="menu-item" :disabled="!isDrawn" @select="savePicture('png')">
-              PNG <span class="text-t2">picture</span>
+              PNG <span class="text-t2">image</span>
             </DropdownMenuItem>
             <DropdownMenuItem class="menu-item" :disabled="!isDrawn" @select="savePicture('svg')">
-              SVG <span class="text-t2">drawing</span>
+              SVG <span class="text-t2">vector image</span>
             </DropdownMenuItem>
             <DropdownMenuItem
               class="menu-item"
               :disabled="table.rows.length === 0"
               @select="saveTable(stem, table)"
             >
-              CSV <span class="text-t2">figures</span>
+              CSV <span class="text-t2">chart data</span>
             </DropdownMenuItem>
             <DropdownMenuItem v-if="raw" class="menu-item" @select="saveRaw">
-              CSV <span class="text-t2">every trial</span>
+              CSV <span class="text-t2">all trials</span>
             </DropdownMenuItem>
             <DropdownMenuItem class="menu-item" @select="sqlOpen = true">
               SQL <span class="text-t2">query</span>

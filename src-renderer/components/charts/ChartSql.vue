@@ -15,7 +15,7 @@ const { copy, copied } = useClipboard();
     class="top-[12vh] w-[min(46rem,92vw)]"
     @close="emit('close')"
   >
-    <template #description>It gives the same figures in any SQLite tool, asked of {{ of }}.</template>
+    <template #description>To get the same data, run this query on {{ of }} in any SQLite tool.</template>
     <pre
       class="mono max-h-[55vh] [font-variant-ligatures:none] overflow-auto rounded border border-line bg-s0 p-3 whitespace-pre-wrap text-t1"
       tabindex="0"

@@ -78,7 +78,7 @@ function configuration(): ChartConfiguration<'line'> {
           },
           title: {
             display: true,
-            text: isOnPaper ? `${props.quantity}${unit}, logarithmic` : props.unit,
+            text: isOnPaper ? `${props.quantity}${unit}, log scale` : props.unit,
             color: colour.t3,
             font: sans,
           },
@@ -97,7 +97,7 @@ function configuration(): ChartConfiguration<'line'> {
           },
           title: {
             display: isOnPaper,
-            text: isFunction ? 'share of values up to there' : 'share of values',
+            text: isFunction ? 'Cumulative fraction' : 'Fraction of values',
             color: colour.t3,
             font: sans,
           },

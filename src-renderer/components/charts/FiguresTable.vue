@@ -45,9 +45,9 @@ const rows = computed(() => props.table.rows.slice(0, ROWS_MAX));
         </tr>
       </tbody>
     </table>
-    <p v-if="table.rows.length === 0" class="px-2 py-1.5 text-t2">There are no figures yet.</p>
+    <p v-if="table.rows.length === 0" class="px-2 py-1.5 text-t2">No data yet.</p>
     <p v-else-if="table.rows.length > rows.length" class="px-2 py-1.5 text-t2">
-      {{ table.rows.length - rows.length }} more rows stand in the CSV file.
+      Export as CSV to see {{ table.rows.length - rows.length }} more rows.
     </p>
   </div>
 </template>
