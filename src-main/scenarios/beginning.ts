@@ -1,4 +1,4 @@
-/** How the cluster of a scenario begins: by which protocol, and with which options. */
+/** Resolves the protocol and options that a scenario's cluster starts with. */
 import { PROTOCOLS, type ProtocolId, type ProtocolOptions } from '../consensus/protocols.ts';
 import { plantedBugsOf } from '../node/planted-bugs.ts';
 import { nobodyLeads, protocolName } from '../trace/model/protocols.ts';
@@ -13,24 +13,27 @@ import { placeOfField } from './yaml-file.ts';
 export interface Beginning {
   readonly protocol: ProtocolId;
   readonly options: ProtocolOptions;
-  /** Options of the profile, or of a scenario for another protocol, that this one does not have. */
+  /** Options from the profile or the scenario that were dropped because this protocol does not have them. */
   readonly leftOut: readonly string[];
 }
 
-/** What is to be other than the scenario says. */
+/** A protocol or profile to use instead of the one in the scenario. */
 export interface Instead {
   readonly protocol?: ProtocolId | undefined;
   readonly profile?: string | undefined;
 }
 
-/** Throws {@link FileError} where the scenario does what the protocol that is asked for does not have. */
+/**
+ * Returns the protocol and options to start the cluster with. Throws {@link FileError} if the scenario uses a
+ * feature that the requested protocol lacks.
+ */
 export function beginningOf(scenario: Scenario, instead: Instead = {}): Beginning {
   const { cluster, bug } = scenario;
   const name = instead.profile ?? cluster.profile;
   const profile = readProfile(name, instead.protocol ?? cluster.protocol);
   const { protocol } = profile;
   const isAsWritten = protocol === (cluster.protocol ?? readProfile(cluster.profile).protocol);
-  // The bug may have been asked for beside the scenario.
+  // The bug may have been requested separately from the scenario file, so the schema has not validated it.
   const flawOfBug =
     bug === undefined || plantedBugsOf(protocol).includes(bug) ? undefined : noSuchBug(protocol, bug);
   const why = flawOfBug ?? (isAsWritten ? undefined : flawOfProtocol(protocol, scenario)?.message);
@@ -64,12 +67,13 @@ export function assertRunsHere(
 }
 
 /**
- * With which protocols a scenario is as it says: that of a planted bug with all that can have the bug and do its steps, one that expects something `under`
- * some protocols with these, and any other with its own.
+ * Returns the protocols that a scenario applies to. For a planted bug, these are all protocols that support
+ * the bug and the steps. Otherwise they are the protocols named in `under` clauses or, if there are none, the
+ * scenario's own protocol.
  */
 export function protocolsOf({ cluster, steps, expect, bug }: Scenario): ProtocolId[] {
   const { protocol: own } = cluster;
-  // Steps that count on nobody's leading would wait for a leader elsewhere.
+  // Steps written for leaderless Paxos would wait for a leader under any other protocol.
   if (bug !== undefined && own !== undefined && nobodyLeads(own)) return [own];
   if (bug !== undefined)
     return (Object.keys(PROTOCOLS) as ProtocolId[]).filter(
@@ -81,7 +85,7 @@ export function protocolsOf({ cluster, steps, expect, bug }: Scenario): Protocol
   return named.size > 0 ? [...named] : [readProfile(cluster.profile, cluster.protocol).protocol];
 }
 
-/** For people; undefined where nothing was. */
+/** Returns a note that lists the dropped options, or undefined if none were dropped. */
 export function leftOutWords({ protocol, leftOut }: Omit<Beginning, 'options'>): string | undefined {
   if (leftOut.length === 0) return undefined;
   return `Left out, because ${protocolName(protocol)} does not have it: ${leftOut.join(', ')}`;

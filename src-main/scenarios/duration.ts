@@ -1,11 +1,13 @@
-/** Durations as people write them: `250ms`, `2s`, `1.5 s`, `10m`, `1h`. */
+/** Parses human-readable durations: `250ms`, `2s`, `1.5 s`, `10m`, `1h`. */
 
 const UNIT_MS = { us: 0.001, ms: 1, s: 1_000, m: 60_000, min: 60_000, h: 3_600_000 } as const;
 
-/** Timers of the system end at 596 hours, and one that is set beyond that fires at once. */
+/**
+ * The longest allowed duration. Timers overflow at 596 hours, and a timer set beyond that fires immediately.
+ */
 export const DURATION_MS_MAX = 500 * 3_600_000;
 
-/** Milliseconds, or undefined for anything that is no duration. */
+/** Returns the duration in milliseconds, or undefined if the text is not a valid duration. */
 export function parseDuration(text: string): number | undefined {
   const match = /^(\d+(?:\.\d+)?)\s*(us|ms|s|min|m|h)$/.exec(text.trim());
   if (!match?.[1] || !match[2]) return undefined;

@@ -1,4 +1,4 @@
-/** Whether a run as a whole was as its scenario expects, judged when it is over: from the trace and the disks. */
+/** Evaluates a scenario's whole-run expectations against the trace and the disks after the run has ended. */
 import { isMember } from '../consensus/members.ts';
 import type { Audited } from '../cluster/audit.ts';
 import type { ProcessMemory } from '../cluster/memory-log.ts';
@@ -13,20 +13,20 @@ import type { MetExpectation } from './performing/met.ts';
 export interface Outcome {
   readonly elections: readonly ElectionRow[];
   readonly leaderless: readonly LeaderlessRow[];
-  /** Where nobody leads, by node; else none. */
+  /** Ballot counts per node in basic Paxos. Empty for protocols with a leader. */
   readonly ballots: readonly BallotCount[];
   readonly faults: readonly FaultRow[];
-  /** Faults by the names that steps gave them. */
+  /** Fault ids, keyed by the name that a step gave the fault. */
   readonly named: Readonly<Record<string, readonly FaultId[]>>;
-  /** What the disks held when all was over. */
+  /** The contents of the nodes' disks at the end of the run. */
   readonly audit: Audited;
-  /** Acknowledged writes; null where nobody can say. */
+  /** The number of acknowledged writes that were lost, or null if it cannot be determined. */
   readonly lost: number | null;
   readonly findings: readonly { readonly rule: string; readonly text: string }[];
-  /** Why rules of which nothing was found cannot be said to hold, a part of a sentence each. */
+  /** One clause for each rule whose verdict is unknown, giving the reason. */
   readonly doubts: readonly string[];
   readonly gaps: number;
-  /** Highest memory of each process; empty in the simulation, and where the system does not tell. */
+  /** Peak memory of each process. Empty in the simulation and on systems that do not report it. */
   readonly memory: readonly ProcessMemory[];
   readonly durationNs: Nanoseconds;
 }
@@ -36,7 +36,7 @@ interface Stretch {
   readonly toNs: Nanoseconds;
 }
 
-/** Whether judging it takes the moments at which writes were acknowledged. */
+/** True if evaluating the expectation requires the times at which writes were acknowledged. */
 export function looksAtTimes(expectation: Expectation): boolean {
   return expectedWrites(expectation)?.during !== undefined;
 }
@@ -56,7 +56,7 @@ export function meet(expectation: Expectation, outcome: Outcome): MetExpectation
     return { text: `a finding of ${whose}`, met: found !== undefined, measured };
   }
   if (noFinding !== undefined) {
-    // Unknown is never a pass.
+    // An unknown verdict never counts as a pass.
     const [found] = [...findings.map(({ text }) => text), ...doubts];
     return { text: 'no finding', met: found === undefined, measured: found ?? 'none' };
   }
@@ -107,7 +107,7 @@ function meetMemory(bytesMax: number, memory: readonly ProcessMemory[]): MetExpe
   return { text, met: most.maxBytes < bytesMax, measured };
 }
 
-/** Every election after the first one is a change. */
+/** Every election after the first counts as a leader change. */
 function meetLeaderChanges(bounds: Bounds, outcome: Outcome): MetExpectation {
   const stretches = bounds.during === undefined ? undefined : stretchesOf(bounds.during, outcome);
   const changes = outcome.elections
@@ -148,7 +148,7 @@ function within(
   return { text, met: count >= atLeast && count <= atMost, measured: `${count}` };
 }
 
-/** When faults of that name acted. */
+/** Returns the time ranges in which the faults with this name were active. */
 function stretchesOf(name: string, { faults, named, durationNs }: Outcome): Stretch[] {
   const ids = named[name] ?? [];
   return faults

@@ -1,24 +1,27 @@
-/** `writesStop` and `writesGoOn`, with `for` or with `during`. Only writes count: put, delete and compare-and-set. */
+/**
+ * Implements the `writesStop` and `writesGoOn` expectations, with either `for` or `during`. Only put, delete
+ * and compare-and-set count as writes.
+ */
 import type { Expectation } from './language/expectation.ts';
 import type { MetExpectation } from './performing/met.ts';
 
-/** By default, operations that are in flight when writes should stop get this long to finish. */
+/** The default grace period for operations that are still in flight when writes are expected to stop. */
 export const IN_FLIGHT_MS = 500;
 
 export interface ExpectedWrites {
   readonly mustStop: boolean;
-  /** The length of the interval, which begins now. Undefined with `during`. */
+  /** The length of the interval, which starts when the step runs. Undefined if `during` is used. */
   readonly forMs: number | undefined;
-  /** The name of the fault whose duration is the interval. Undefined with `for`. */
+  /** The name of the fault whose active period is the interval. Undefined if `for` is used. */
   readonly during: string | undefined;
-  /** Counting begins this long after the start. */
+  /** Writes are counted only from this long after the start of the interval. */
   readonly graceMs: number;
   readonly text: string;
-  /** Judges the number of writes that were acknowledged in the interval. */
+  /** Evaluates the expectation, given the number of writes acknowledged in the interval. */
   meet(writes: number): MetExpectation;
 }
 
-/** Returns undefined for any other expectation. */
+/** Parses a `writesStop` or `writesGoOn` expectation. Returns undefined for any other expectation. */
 export function expectedWrites({ writesStop, writesGoOn }: Expectation): ExpectedWrites | undefined {
   const given = writesStop ?? writesGoOn;
   if (given === undefined) return undefined;

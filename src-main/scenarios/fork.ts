@@ -1,6 +1,7 @@
 /**
- * Goes on from a moment of a recorded run. A simulated run is replayed up to there and goes on in virtual time; a run of processes gets
- * a new cluster on disks that hold what its nodes' disks held. So does a simulated run whose replay does not match its trace.
+ * Forks a recorded run at a point in time. A simulated run is replayed up to that time and continues in
+ * virtual time. A run on real processes gets a new cluster whose disks are restored from the trace, and so
+ * does a simulated run whose replay does not match its trace.
  */
 import { mkdirSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
@@ -31,24 +32,27 @@ import type { OptionOverrides } from './options-schema.ts';
 import { readKeptScenario, type Scenario } from './scenario.ts';
 import type { StagedFork } from './staged-run.ts';
 
-/** A moment of a recorded run. */
+/** The point in a recorded run at which a fork starts. */
 export interface Moment {
   readonly traceFile: string;
   readonly info: TraceInfo;
   readonly atNs: number;
 }
 
-/** What was asked for makes no sense; the message says why. */
+/** The requested fork is invalid or impossible. The message explains why. */
 export class ForkRefused extends Error {}
 
 const SIMULATION_MS_MAX = 300_000;
 
-/** What a simulated run is replayed from. */
+/** The input from which a simulated run is replayed. */
 export type Replay =
   | { readonly kind: 'schedule'; readonly schedule: Schedule }
   | { readonly kind: 'scenario'; readonly scenario: Scenario; readonly forMs?: number };
 
-/** The trace says how it can be replayed; undefined for a run of processes. Throws {@link ForkRefused} for what this version cannot replay. */
+/**
+ * Returns the input needed to replay a simulated run, or undefined for a run on real processes. Throws {@link
+ * ForkRefused} if this version cannot replay the run.
+ */
 export function replayOf({ title, profile, scenario, simulated }: TraceInfo): Replay | undefined {
   if (scenario === null || (simulated === undefined && profile !== 'simulation')) return undefined;
   try {
@@ -65,7 +69,7 @@ export function replayOf({ title, profile, scenario, simulated }: TraceInfo): Re
 /**
  * Forks by replay. If the replay does not match the trace, forks by restoring the nodes' state instead.
  *
- * @param restore receives sentences for the user that say why the run was not replayed
+ * @param restore Receives a user-facing explanation of why the run was not replayed.
  */
 export async function replayOrRestore<T>(
   replay: () => Promise<T>,
@@ -81,15 +85,16 @@ export async function replayOrRestore<T>(
   }
 }
 
-/** What a run may be called that was forked from another one. */
+/** Returns the default title of a forked run. The suffix of an earlier fork is replaced, not repeated. */
 export function forkTitle({ info, atNs }: Moment): string {
   const first = info.title.replace(/, from \d+\.\d{3} s on$/, '');
   return `${first.slice(0, 90)}, from ${seconds(atNs)} on`;
 }
 
 /**
- * Every rule holds up to the moment by what was recorded; from there on the run is a new one. Rejects with a sentence, when `signal` ends it as
- * well: only a whole trace takes the place that `place` names.
+ * Forks a simulated schedule. The new run matches the recording up to the fork point and diverges from there.
+ * Rejects with a user-facing message on failure or when `signal` aborts. Only a complete trace is written to
+ * the path that `place` returns.
  */
 export async function forkSimulation(
   moment: Moment,
@@ -121,10 +126,13 @@ export async function forkSimulation(
   throw new Error(answer.kind === 'refused' ? answer.error : UNANSWERED);
 }
 
-/** How a scenario goes on in virtual time. What is left out goes on as it did. */
+/** The changes to apply when a simulated scenario is forked. Omitted fields keep their original values. */
 export type ScenarioContinuation = Omit<StagedFork, 'kind' | 'from'>;
 
-/** Forks a simulated scenario, as {@link forkSimulation} does a schedule: it is performed again up to the moment. Rejects with {@link ForkRefused} where it cannot be. */
+/**
+ * Forks a simulated scenario by replaying it up to the fork point, as {@link forkSimulation} does for a
+ * schedule. Rejects with {@link ForkRefused} if that is not possible.
+ */
 export async function forkSimulatedScenario(
   moment: Moment,
   { scenario, forMs }: Extract<Replay, { kind: 'scenario' }>,
@@ -166,9 +174,10 @@ export async function forkSimulatedScenario(
 }
 
 /**
- * Simulates a run from its beginning. Rejects with a sentence, when `signal` ends it as well: only a whole trace takes its place.
+ * Simulates a run from the start in a child process. Rejects with a user-facing message on failure or when
+ * `signal` aborts. Only a complete trace is written to the destination.
  *
- * @returns how its scenario came out, if it has one
+ * @returns The result of the scenario, or null if the run has no scenario.
  */
 export async function simulateApart(
   request: Omit<SimulateAnew, 'kind'>,
@@ -182,7 +191,7 @@ export async function simulateApart(
 
 const UNANSWERED = 'The process that replays the simulation ended without a result.';
 
-/** Sentences for whoever waited for a trace that did not come to be. */
+/** Error messages for a simulation that was stopped before it produced a trace. */
 interface EndedEarly {
   readonly interrupted: string;
   readonly tooLong: string;
@@ -199,8 +208,9 @@ const SIMULATION_ENDED: EndedEarly = {
 };
 
 /**
- * The trace is made in a folder beside its place, with all that it takes, and moves there when it is whole. A trace that stands there already may be
- * the only one of its run, and the process may be killed at any moment.
+ * Sends a request to the fork process. The trace is built in a scratch folder next to its destination and
+ * moved there once complete, because the process may be killed at any time and an existing trace at the
+ * destination may be the only copy of its run.
  */
 async function askForker(
   request: ToForker,
@@ -248,7 +258,7 @@ async function answerOf(
   throw new Error(ended ?? exit.lastWords ?? UNANSWERED);
 }
 
-/** The text of a scenario in which nothing is done for so long, but by clients. */
+/** Returns the text of a scenario that runs only the client workload for `forMs`. */
 export function idleScenario(title: string, workload: WorkloadAsked, forMs: number): string {
   return JSON.stringify({
     format: 'quorum-lab/scenario',
@@ -260,7 +270,10 @@ export function idleScenario(title: string, workload: WorkloadAsked, forMs: numb
   });
 }
 
-/** A simulated schedule names its planted bug itself, not in the run's options. */
+/**
+ * Returns the planted bug of a simulated schedule, which is stored in the schedule instead of the run's
+ * options.
+ */
 function scheduledBug(info: TraceInfo): string | undefined {
   try {
     const replay = replayOf(info);
@@ -272,7 +285,7 @@ function scheduledBug(info: TraceInfo): string | undefined {
   }
 }
 
-/** All that a cluster needs to begin where another one was. */
+/** Everything needed to start a cluster from the state of a recorded run. */
 export interface PreparedFork {
   readonly header: RunHeader;
   readonly options: ProtocolOptions;
@@ -280,18 +293,18 @@ export interface PreparedFork {
   readonly bug?: PlantedBug;
 }
 
-/** How a cluster goes on that begins where another one was. */
+/** Settings for a fork that runs on real processes. */
 export interface ProcessContinuation {
-  /** Nodes are started with them, so any may differ. */
+  /** Option overrides. Any option may change, because the nodes are started with the new values. */
   readonly options?: OptionOverrides;
   readonly seed?: number;
-  /** Text of the scenario that happens in it. */
+  /** The text of the scenario to run in the fork. */
   readonly scenario?: string;
 }
 
 /**
- * Writes the nodes' disks into the new run's folder. Rejects with a sentence that names the node when one cannot be restored; nothing is
- * left behind then.
+ * Restores the nodes' disks into the new run's folder. If a node cannot be restored, removes the restored
+ * disks and rejects with a message that names the node.
  */
 export async function prepareFork(
   moment: Moment,
@@ -339,12 +352,12 @@ export async function prepareFork(
   }
 }
 
-/** What a replayed run has in common with the first one, in one sentence. */
+/** Returns a sentence that reports how many events a replayed run shares with the original. */
 export function describeReplayed(sameEvents: number): string {
   return `All ${sameEvents} events up to the moment are the same as in the first run.`;
 }
 
-/** How the committed entries of the two runs compare, in one sentence. */
+/** Returns a sentence that compares the committed entries of the fork with those of the original run. */
 export function describeCommitted(
   { header, fork }: Pick<PreparedFork, 'header' | 'fork'>,
   same: readonly string[],

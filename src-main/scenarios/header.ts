@@ -1,4 +1,4 @@
-/** What a run says of itself before its first event. */
+/** Builds the run header: the metadata that a trace stores before its first event. */
 import { cpus, release, type } from 'node:os';
 import { v7 as uuid } from 'uuid';
 import { labVersion } from '../runtime/version.ts';
@@ -10,18 +10,18 @@ import type { RunHeader } from '../trace/trace-messages.ts';
 
 export interface HeaderPlan {
   title: string;
-  /** Raft unless said. */
+  /** Defaults to Raft. */
   protocol?: ProtocolId;
   profile: string;
   options: ProtocolOptions;
   nodes: number;
   seed: number;
   scenario?: string;
-  /** Stands in the trace among the options, so that nobody takes the run for a sound one. */
+  /** The planted bug. It is recorded with the options so that the run is not mistaken for a bug-free one. */
   bug?: PlantedBug;
 }
 
-/** The versions of lab and runtime, and the machine. */
+/** Returns the Quorum Lab and runtime versions and a description of this machine. */
 export function whereItRuns(): Pick<RunHeader, 'versions' | 'machine'> {
   const versions: Record<string, string> = { 'quorum-lab': labVersion(), node: process.versions.node };
   if (process.versions['electron']) versions['electron'] = process.versions['electron'];
@@ -52,12 +52,12 @@ export function runHeader(plan: HeaderPlan): RunHeader {
   };
 }
 
-/** How so many nodes are called. */
+/** Returns the ids of the initial nodes: `n1`, `n2` and so on. */
 export function firstNodes(count: number): NodeId[] {
   return Array.from({ length: count }, (_, position) => `n${position + 1}`);
 }
 
-/** A seed for those who named none. */
+/** Returns a random seed, for runs that do not specify one. */
 export function drawSeed(): number {
   return Math.floor(Math.random() * 1_000_000);
 }

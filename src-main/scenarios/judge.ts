@@ -1,4 +1,4 @@
-/** What came out of a scenario's run, from its closed trace and its disks; the same for processes and simulation. */
+/** Computes the result of a scenario from its closed trace and the nodes' disks. Used by both engines. */
 import type { CheckProgress } from '../checks/model/verdict.ts';
 import type { Audited } from '../cluster/audit.ts';
 import { checkTraceFile, verdictOf } from '../cluster/checking.ts';
@@ -26,9 +26,9 @@ export interface ScenarioResult {
   nodes: number;
   seed: number;
   runId: string;
-  /** The step that could not be done, and why; null when all were. */
+  /** Describes the step that failed and why. Null if no step failed. */
   failure: string | null;
-  /** The run was ended before its steps were done: it is never ok. */
+  /** True if the run was stopped before all steps finished. An interrupted run is never `ok`. */
   interrupted: boolean;
   expectations: MetExpectation[];
   elections: {
@@ -37,28 +37,31 @@ export interface ScenarioResult {
     detectionMs: number;
     campaignMs: number;
     firstCommitMs: number | null;
-    /** The three parts together. */
+    /** The sum of the detection, campaign and first-commit times. */
     leaderlessMs: number;
     downtimeMs: number | null;
   }[];
-  /** Every stretch in which no leader could commit, also those that ended without an election (`term` is null). */
+  /**
+   * Every period in which no leader could commit, including periods that ended without an election (`term` is
+   * null).
+   */
   leaderless: {
     atMs: number;
     leader: string | null;
-    /** Null where it lasted until the end. */
+    /** The length of the period, or null if it lasted until the end of the run. */
     ms: number | null;
     endedBy: LeaderlessRow['endedBy'];
     term: number | null;
   }[];
-  /** Nodes that went down although nobody asked for it here; absent where there were none. */
+  /** Nodes that went down for a reason other than an injected fault. Absent if there were none. */
   downUnasked?: { node: string; atMs: number; how: string; error: string | null }[];
-  /** Where nobody leads: how many ballots of each node were chosen, and how many outbid. */
+  /** For basic Paxos: how many of each node's ballots were chosen and how many were preempted. */
   ballots?: BallotCount[];
-  /** `lost`: null where nobody can say. */
+  /** Client operation counts. `lost` is null if it cannot be determined. */
   operations: { invoked: number; acknowledged: number; failed: number; unknown: number; lost: number | null };
   messages: { sent: number; delivered: number; dropped: number };
   findings: { rule: string; text: string }[];
-  /** Every rule that was in play, and `linearizability`. unknown is never a pass. */
+  /** The verdict of every applicable rule, including `linearizability`. `unknown` never counts as a pass. */
   rules: {
     id: string;
     verdict: 'holds' | 'violated' | 'unknown';
@@ -66,7 +69,7 @@ export interface ScenarioResult {
     violations: number;
     reason: string | null;
   }[];
-  /** The memory of each process, over the whole run; a simulation has none. */
+  /** The memory use of each process over the whole run. Empty for a simulation. */
   memory: readonly ProcessMemory[];
   trace: { file: string; events: number; messages: number; complete: boolean; gaps: number };
 }
@@ -80,20 +83,27 @@ export interface PerformedRun {
   readonly engine: Engine;
   readonly failure: string | null;
   readonly interrupted: boolean;
-  /** What was expected on the way, or at the end while the cluster still ran. */
+  /** Results of the expectations that were evaluated while the cluster was still running. */
   readonly met: readonly MetExpectation[];
-  /** When its steps were over: what the whole run did not meet is shown there. */
+  /** The time at which the steps finished. Failed whole-run expectations are reported at this time. */
   readonly overMs?: number;
   readonly named: Readonly<Record<string, readonly FaultId[]>>;
-  /** What was found while it ran, and stands in the trace. Where there is none, the trace is checked now. */
+  /**
+   * The verdict of the live checks, whose findings are already in the trace. If absent, the trace is checked
+   * after the run.
+   */
   readonly verdict?: RunVerdict | undefined;
-  /** Receives the progress of that check. */
+  /** Receives progress updates while the trace is checked. */
   readonly onChecking?: ((progress: CheckProgress) => void) | undefined;
-  /** What its processes held, asked for when all is done. */
+  /** Returns the memory use of the run's processes. Called after all other work has finished. */
   readonly memory?: () => ProcessMemory[];
 }
 
-/** @param audit compares the disks with the trace */
+/**
+ * Checks a finished run and evaluates its expectations.
+ *
+ * @param audit Compares the nodes' disks with the trace.
+ */
 export async function judgeScenario(
   judged: PerformedRun,
   audit: (reaper: Reaper) => Audited | Promise<Audited>,
@@ -101,7 +111,8 @@ export async function judgeScenario(
   const reaper = new Reaper();
   try {
     const { onChecking: tell = () => undefined } = judged;
-    // The checker is another process and starts first, so it runs while a simulation audits its disks in this one.
+    // Start the checker process first, so that it runs in parallel while a simulation audits its disks in
+    // this process.
     const [verdict, audited] = await Promise.all([
       judged.verdict ?? checkTraceFile(judged.traceFile, reaper, { tell }).then(verdictOf),
       Promise.resolve(reaper).then(audit),
@@ -151,7 +162,7 @@ export async function judgeScenario(
   }
 }
 
-/** The expectation could not have been met any more, however the run had gone on. */
+/** True if the expectation has failed in a way that no continuation of the run could reverse. */
 function isBrokenForGood(
   { noFinding, acknowledgedWritesLost, gaps, memoryUnder }: Expectation,
   { met }: MetExpectation,
@@ -159,7 +170,10 @@ function isBrokenForGood(
   return !met && (noFinding ?? acknowledgedWritesLost ?? gaps ?? memoryUnder) !== undefined;
 }
 
-/** Where the disks cannot tell, the rule does that looked at every write while the run went on. */
+/**
+ * Counts lost writes from the disks. If the audit is incomplete, falls back to the `acknowledged-never-lost`
+ * rule, which saw every write.
+ */
 function lostWrites({ isWhole, lost }: Audited, { rules }: RunVerdict): number | null {
   if (isWhole) return lost.length;
   const told = rules.find(({ rule }) => rule === 'acknowledged-never-lost');
@@ -194,7 +208,8 @@ function result(
   const unasked = downUnasked(outcome.faults);
   const isComplete = info.status === 'complete' && info.gaps === 0;
   const expected = expect.flatMap(({ finding }) => finding ?? []);
-  // One broken rule breaks others: of a planted bug it is enough that the rule is found that tells of it.
+  // One violation often causes others, so with a planted bug only the expected finding is required and other
+  // findings are allowed.
   const isPlanted = scenario.bug !== undefined && expected.length > 0;
   const isAsFound = isPlanted || findings.every(({ rule }) => expected.some((one) => one === rule));
   return {

@@ -1,4 +1,4 @@
-/** The options of the protocols as people write them: a schema made of what each protocol says of its own. */
+/** The schema for protocol options in files, generated from each protocol's option definitions. */
 import { z } from 'zod';
 import type { NumberForm, OptionForm, WholeForm } from '../consensus/option-form.ts';
 import { PROTOCOLS, type EveryOption } from '../consensus/protocols.ts';
@@ -9,7 +9,9 @@ type Given<Value> = Value extends { readonly min: number } | { readonly prepare:
     ? Record<string, Field>
     : Value;
 
-/** What is left out, also one of the two timeouts, keeps its default. */
+/**
+ * A partial set of options. Anything omitted keeps its default, including either bound of the timeout range.
+ */
 export type OptionOverrides = {
   -readonly [Name in keyof EveryOption]?: Given<EveryOption[Name]> | undefined;
 };
@@ -29,7 +31,7 @@ export const optionsSchema = z.strictObject(
   ) as unknown as Fields,
 );
 
-/** Every option by its name on a command line; those of records with a dot. */
+/** The command-line name of every option. Nested fields use dot notation. */
 export const OPTION_NAMES: readonly string[] = Object.entries(forms).flatMap(([name, { kind }]) => {
   if (kind === 'range') return [`${name}.min`, `${name}.max`];
   if (kind === 'by-phase') return [`${name}.prepare`, `${name}.accept`];

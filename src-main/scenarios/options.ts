@@ -1,4 +1,4 @@
-/** The options of the protocol as a profile, a scenario or a command line gives them, and what they come to together. */
+/** Merges and validates protocol options from profiles, scenarios and the command line. */
 import { changedOptions } from '../consensus/protocol-record.ts';
 import {
   protocolNamed,
@@ -9,7 +9,7 @@ import {
 import { protocolName } from '../trace/model/protocols.ts';
 import { optionsSchema, type OptionOverrides } from './options-schema.ts';
 
-/** Lays overrides over options, later ones over earlier ones. Whether the outcome makes sense, {@link flawOfOptions} says. */
+/** Applies overrides in order, so later ones win. Use {@link flawOfOptions} to validate the result. */
 export function withOverrides(
   base: ProtocolOptions,
   ...overrides: readonly (OptionOverrides | undefined)[]
@@ -20,14 +20,17 @@ export function withOverrides(
   );
 }
 
-/** What one protocol takes of another's options. */
+/** The result of converting options from one protocol to another. */
 export interface CarriedOver {
   readonly options: ProtocolOptions;
-  /** That it does not have, and that were not as its own protocol has them anyway. */
+  /** Options that the target protocol lacks and that differed from the source protocol's defaults. */
   readonly leftOut: readonly string[];
 }
 
-/** The options that both have; the others are as the new protocol's paper has them. */
+/**
+ * Converts options to another protocol. Shared options keep their values, and the rest use the defaults from
+ * the target protocol's paper.
+ */
 export function carriedOver(options: ProtocolOptions, from: ProtocolId, to: ProtocolId): CarriedOver {
   if (from === to) return { options, leftOut: [] };
   const { resolve } = protocolNamed(to).options;
@@ -39,7 +42,7 @@ export function carriedOver(options: ProtocolOptions, from: ProtocolId, to: Prot
   return { options: resolve(known as ProtocolOptions), leftOut: leftOut.map(([name]) => name) };
 }
 
-/** Options that the protocol has, and those that it has not. */
+/** Splits options into those that the protocol has (`known`) and those that it does not (`foreign`). */
 export function sortedOut<Options extends object>(
   options: Options,
   protocol: ProtocolId,
@@ -53,7 +56,10 @@ export function sortedOut<Options extends object>(
   };
 }
 
-/** What overrides say, for replicas that run. Records come last: a run that is performed again must record the very text of the first. */
+/**
+ * Converts overrides into option changes for running replicas. Nested options come last, because a replay
+ * must record exactly the same text as the original run.
+ */
 export function changesOf(overrides: OptionOverrides): OptionChanges {
   const fields = Object.entries(said(overrides));
   const plain = fields.filter(([, value]) => typeof value !== 'object');
@@ -62,7 +68,10 @@ export function changesOf(overrides: OptionOverrides): OptionChanges {
   return Object.fromEntries([...plain, ...saidRecords]) as OptionChanges;
 }
 
-/** What of a run's options a file would have to say, over those of its profile. */
+/**
+ * Returns the options that differ from `base`, which are the ones a scenario file must set on top of its
+ * profile.
+ */
 export function withoutDefaults(options: object, base: ProtocolOptions): object {
   const usual = base as unknown as Readonly<Record<string, unknown>>;
   const known = Object.keys(optionsSchema.shape);
@@ -73,18 +82,22 @@ export function withoutDefaults(options: object, base: ProtocolOptions): object 
   );
 }
 
-/** Without the fields that say nothing. */
+/** Removes fields whose value is undefined. */
 function said(fields: object): object {
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
 }
 
-/** Why options make no sense or are unsafe together, and the option that it shows at. */
+/** Explains why a set of options is invalid or unsafe, and names the option to report the error at. */
 export interface OptionsFlaw {
   readonly option: string;
   readonly text: string;
 }
 
-/** @param voters how many take part, where that is known */
+/**
+ * Returns the first problem with the options, or undefined if they are valid.
+ *
+ * @param voters The number of voters, if known.
+ */
 export function flawOfOptions(
   protocol: string,
   options: ProtocolOptions,
@@ -95,7 +108,7 @@ export function flawOfOptions(
   if (foreign !== undefined)
     return { option: foreign, text: `${foreign} is no option of ${protocolName(protocol)}` };
   const text = flaw(options, voters);
-  // The first option that the message names, wherever it appears.
+  // Report the error at the first option that the message mentions.
   if (text !== undefined)
     return { option: text.match(/\w+/g)?.find((word) => Object.hasOwn(forms, word)) ?? '', text };
   const { heartbeatMs, electionTimeoutMs } = options;

@@ -1,4 +1,4 @@
-/** Profiles: named timers and options, from `resources/profiles/`. */
+/** Loads profiles, the named sets of timers and options in `resources/profiles/`. */
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
@@ -18,9 +18,12 @@ const profileSchema = z
     title: z.string().min(1),
     description: z.string(),
     protocol: z.literal('raft'),
-    /** Options of a profile that is no system's. */
+    /** The options of a profile that does not model a real system. */
     options: optionsSchema.optional(),
-    /** What a system ships, and what a document says of it. */
+    /**
+     * For a real system: its actual defaults (`shipped`), and the values that the introductory article gives
+     * for it (`documented`).
+     */
     shipped: sourced.optional(),
     documented: sourced.optional(),
   })
@@ -32,13 +35,13 @@ export interface Profile {
   name: string;
   title: string;
   description: string;
-  /** Where its timers and options are from; null for one of the lab's own. */
+  /** The source of the timers and options. Null for profiles that do not model a real system. */
   source: string | null;
   protocol: ProtocolId;
   options: ProtocolOptions;
 }
 
-/** Lays overrides over a profile's options. Throws {@link FileError} when the outcome makes no sense or is unsafe. */
+/** Applies overrides to a profile's options. Throws {@link FileError} if the result is invalid or unsafe. */
 export function resolveOptions(
   { protocol, options: base }: Pick<Profile, 'protocol' | 'options'>,
   ...overrides: readonly (OptionOverrides | undefined)[]
@@ -53,14 +56,17 @@ function folder(): string {
   return path.join(resourceFolder(), 'profiles');
 }
 
-/** A system's profile as it ships goes by the system's name; as it is documented, by this behind it. */
+/**
+ * The name suffix of the profile variant that uses the article's values instead of the system's actual
+ * defaults.
+ */
 const DOCUMENTED = '-documented';
 
 export function profileNames(): string[] {
   return [...profiles().keys()];
 }
 
-/** Read once: they are looked up for every scenario that is checked. */
+/** Cached, because profiles are looked up whenever a scenario is validated. */
 let known: ReadonlyMap<string, Profile> | undefined;
 
 function profiles(): ReadonlyMap<string, Profile> {
@@ -78,7 +84,7 @@ function profilesIn(name: string): Profile[] {
   const { value } = readYamlFile(path.join(folder(), `${name}.yaml`), profileSchema);
   const { title, description, protocol, options, shipped, documented } = value;
   const common = { protocol, description };
-  // What a profile leaves out is as the protocol's paper has it.
+  // Options that a profile omits use the defaults from the protocol's paper.
   const paper = { protocol, options: protocolNamed(protocol).options.defaults };
   const resolved = resolveOptions(paper, shipped?.options ?? options);
   const profile = { ...common, name, title, source: shipped?.source ?? null, options: resolved };
@@ -100,13 +106,16 @@ export function listProfiles(): Profile[] {
   );
 }
 
-/** A profile as a protocol takes it. */
+/** A profile whose options have been converted for a specific protocol. */
 export interface ProfileTaken extends Profile {
   /** Options of the profile that the protocol does not have. */
   leftOut: readonly string[];
 }
 
-/** For the protocol of the profile unless another one is named. Throws {@link FileError} for a name that is no shipped profile. */
+/**
+ * Returns a built-in profile, converted for `protocol` if one is given. Throws {@link FileError} if the name
+ * is unknown.
+ */
 export function readProfile(name: string, protocol?: ProtocolId): ProfileTaken {
   const profile = profiles().get(name);
   if (profile !== undefined) {

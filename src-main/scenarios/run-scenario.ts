@@ -1,4 +1,4 @@
-/** One scenario run on real processes, from start to verdict. */
+/** Runs a scenario on real processes and evaluates the result. */
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { auditDisks } from '../cluster/audit.ts';
@@ -22,24 +22,24 @@ export interface ScenarioRun {
   scenario: Scenario;
   header: RunHeader;
   options: ProtocolOptions;
-  /** Every node has this planted bug. */
+  /** The bug to plant in every node. */
   bug?: PlantedBug;
-  /** The run begins where another one was at a moment; the disks stand in `folder`. */
+  /** Set if the run is forked from a recorded run. The restored disks must already be in `folder`. */
   fork?: ForkedStart;
-  /** Where the nodes' disks and the spools go. */
+  /** The folder for the nodes' disks and the spools. */
   folder: string;
   traceFile: string;
-  /** How long a soak goes on; one round if absent. */
+  /** The duration of a soak test. If absent, the soak steps run once. */
   forMs?: number;
   onSnapshot?: (snapshot: LiveSnapshot) => void;
   onStarted?: (cluster: RunningCluster) => void;
-  /** Ends the run early, in order. */
+  /** Stops the run early with a graceful shutdown. */
   signal?: AbortSignal;
-  /** How large the trace may grow. At a limit the run ends, and has failed. */
+  /** Limits on the size of the trace. Reaching a limit stops the run and marks it as failed. */
   limits?: TraceLimits;
-  /** Only windows around findings are kept of the trace. */
+  /** If set, the trace keeps only the time windows around findings. */
   windows?: WindowsKept;
-  /** At the first finding the cluster is frozen, and the run ends and has failed. */
+  /** If true, the first finding freezes the cluster, stops the run and marks it as failed. */
   stopAtFinding?: boolean;
 }
 
@@ -48,8 +48,9 @@ const SNAPSHOTS_PER_SECOND = 30;
 const OPERATION_MS = { min: 2_000, max: 20_000 };
 
 /**
- * Long enough for an election that splits a few times; after that an operation without an answer is unknown. Bounded, because timers may
- * be so long that nobody ever times out.
+ * Returns the client timeout, after which an operation's outcome is unknown. The default allows for an
+ * election with a few split votes. It is capped because election timeouts may be set so high that they never
+ * fire.
  */
 export function operationTimeoutMs(
   options: ProtocolOptions,
@@ -61,8 +62,9 @@ export function operationTimeoutMs(
 }
 
 /**
- * A step that cannot be done ends the run, which is judged all the same. So does a recording that cannot go on, where its trace can
- * still be closed. Rejects when the cluster cannot start, or the trace cannot be closed; what was recorded by then stays.
+ * Runs a scenario and evaluates it. A failed step stops the run, which is still evaluated. The same applies
+ * to a recording failure, provided that the trace can be closed. Rejects if the cluster cannot start or the
+ * trace cannot be closed; the data recorded so far is kept.
  */
 export async function runScenario(run: ScenarioRun): Promise<ScenarioResult> {
   let processes: () => NamedProcesses = () => [];
@@ -78,7 +80,7 @@ export async function runScenario(run: ScenarioRun): Promise<ScenarioResult> {
   }
 }
 
-/** Judges a run of processes that is over, from its closed trace and its disks. */
+/** Evaluates a finished run on real processes from its closed trace and its disks. */
 export function judgeRun(
   { scenario, traceFile, folder }: Pick<ScenarioRun, 'scenario' | 'traceFile' | 'folder'>,
   { faults: named, ...performed }: Performed,
@@ -96,8 +98,8 @@ export function judgeRun(
 }
 
 /**
- * Runs the scenario and closes its trace, and leaves it to others to judge it; nothing checks it meanwhile, which would cost time that is
- * measured. Rejects as {@link runScenario}.
+ * Runs the scenario and closes its trace without evaluating it. Live checks are off, because they would
+ * distort timing measurements. Rejects in the same cases as {@link runScenario}.
  */
 export async function recordScenario(run: ScenarioRun): Promise<Performed> {
   return (await record(run, false)).performed;
@@ -161,12 +163,13 @@ async function record(
   } catch (error) {
     stepError = error;
   }
-  // What was recorded until then can be judged. A run that is only measured is worth nothing without the rest.
+  // A partial recording can still be checked. It is useless for measurement, so an unchecked run throws
+  // below.
   if (checked && recordingError !== undefined) limit ??= `The run was ended: ${recordingError}.`;
   const reason = reasonOf(limit, run.signal?.aborted === true, performed, stepError);
   await frozen;
   const { verdict } = await cluster.stop(reason).catch((error: unknown): ClusterEnd => {
-    // What kept the recorder from its work keeps it from closing too, and says more.
+    // The error that stopped the recorder also prevents it from closing the trace, and is more informative.
     throw recordingError === undefined ? error : new ScenarioFailed(recordingError);
   });
   if (!checked && recordingError !== undefined) throw new ScenarioFailed(recordingError);

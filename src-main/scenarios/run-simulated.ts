@@ -1,4 +1,6 @@
-/** One scenario in the simulation, from start to verdict. The same seed gives the same trace. */
+/**
+ * Runs a scenario in the simulation and evaluates the result. The same seed always produces the same trace.
+ */
 import { mkdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import type { CheckProgress } from '../checks/model/verdict.ts';
@@ -25,29 +27,32 @@ export type SimulatedRun = Pick<
   ScenarioRun,
   'scenario' | 'header' | 'options' | 'bug' | 'folder' | 'traceFile' | 'signal'
 > & {
-  /** In virtual time, after which the run is ended, or as long as a soak goes on. */
+  /** The virtual time after which the run is stopped, or the duration of a soak test. */
   readonly forMs?: number;
-  /** From these moments on it goes on otherwise, in order. */
+  /** The forks to apply, in time order. Each one changes the run from its time onwards. */
   readonly forks?: readonly StagedFork[];
   readonly onProgress?: (progress: FinishingProgress) => void;
 };
 
-/** A run whose trace stands in its file and has not been judged. */
+/** A simulated run whose trace has been written but not yet evaluated. */
 export interface SimulatedTrace {
   readonly traceFile: string;
-  /** The one that was performed last. */
+  /** The last scenario that ran. A fork can replace the original one. */
   readonly scenario: Scenario;
   readonly performed: Performed;
   readonly cluster: StagedRun['cluster'];
 }
 
-/** Rejects where the trace cannot be written. */
+/** Simulates a scenario and evaluates it. Rejects if the trace cannot be written. */
 export async function runSimulated(run: SimulatedRun): Promise<ScenarioResult & { hash: string }> {
   const recorded = await recordSimulated(run);
   return { ...(await judgeSimulated(recorded, run.onProgress)), hash: recorded.cluster.hash };
 }
 
-/** Rejects where the trace cannot be written, and with a RangeError where a fork cannot be. */
+/**
+ * Simulates a scenario and writes its trace. Rejects if the trace cannot be written, or with a RangeError if
+ * a fork is invalid.
+ */
 export async function recordSimulated(run: SimulatedRun): Promise<SimulatedTrace> {
   const spoolFolder = path.join(run.folder, 'spool');
   mkdirSync(spoolFolder, { recursive: true });

@@ -1,4 +1,4 @@
-/** Writes down what was done to a run, by hand or otherwise, as a scenario that does it again. */
+/** Generates a scenario that repeats the commands and faults of a recorded run. */
 import { Document, isCollection, visit } from 'yaml';
 import { protocolNamed } from '../consensus/protocols.ts';
 import type { NodeId } from '../consensus/replica.ts';
@@ -10,30 +10,33 @@ import { nobodyLeads } from '../trace/model/protocols.ts';
 import type { TraceInfo } from '../trace/model/queries.ts';
 import { groupsOf, Situation, STANDING_KINDS } from './situation.ts';
 
-/** The kinds of events that it is written from. */
+/** The event kinds that are needed to generate the scenario. */
 export const RECORDED_KINDS = ['run-started', 'operator', ...STANDING_KINDS] as const;
 
 export interface WatchedRun {
   readonly info: Pick<TraceInfo, 'title' | 'nodes' | 'profile' | 'durationNs' | 'seed'>;
-  /** Where it is not the profile's. */
+  /** Set only if the protocol differs from the profile's. */
   readonly protocol?: string;
-  /** What differs from the profile. */
+  /** The options that differ from the profile. */
   readonly options: object;
-  /** That was planted. */
+  /** The planted bug, if any. */
   readonly bug?: string;
-  /** Only {@link RECORDED_KINDS}, in order of time. */
+  /** The events of the {@link RECORDED_KINDS}, in time order. */
   readonly events: readonly TraceEvent[];
 }
 
 type Operator = Extract<TraceEvent, { kind: 'operator' }>;
 type Step = Record<string, unknown>;
-/** What the lab recorded; a trace from elsewhere may lack fields, and its scenario is refused when it is read. */
+/**
+ * A recorded command. An external trace may lack fields, in which case the generated scenario fails
+ * validation when it is loaded.
+ */
 type Asked<Kind extends RecordedCommand['kind'] = RecordedCommand['kind']> = Extract<
   RecordedCommand,
   { kind: Kind }
 >;
 
-/** The text of a scenario file. */
+/** Returns the YAML text of a scenario that repeats the run. */
 export function scenarioOfRun(run: WatchedRun): string {
   const { info, protocol, options, bug } = run;
   const course = new Course(run.events, info.nodes, protocol);
@@ -58,35 +61,40 @@ export function scenarioOfRun(run: WatchedRun): string {
   return textOf(scenario);
 }
 
-/** What may be asked before anybody leads, and counts from when somebody does. */
+/** Commands that may be issued before there is a leader. Their steps are timed from the first election. */
 const AWAITS_LEADER: ReadonlySet<string> = new Set(['workload', 'wait', 'stop-at-finding']);
-/** What hits one node and not another. */
+/** Commands that target specific nodes, so their effect depends on which node is the leader. */
 const HITS: ReadonlySet<string> = new Set(['kill', 'stop', 'pause', 'inject', 'campaign']);
 
 class Course {
-  /** Whether there was a leader before anybody asked for anything. */
+  /** True if a leader was elected before the first command. */
   readonly beginsWithLeader: boolean;
-  /** When there was; else when somebody asked first. Steps count from then. */
+  /**
+   * The time that step times are relative to: the first election or the first command, whichever came first.
+   */
   readonly beginNs: Nanoseconds;
-  /** How many nodes the run began with. */
+  /** The initial number of nodes. */
   readonly firstNodes: number;
-  /** Nodes that took part when the step that is being written comes. */
+  /** The cluster's members at the time of the step being generated. */
   readonly #known: Set<NodeId>;
-  /** Those, and who was removed. */
+  /** All current and former members. */
   readonly #ever: Set<NodeId>;
   readonly #asked: readonly Operator[];
-  /** What each operator event began. */
+  /** The faults started by each operator event. */
   readonly #begun = new Map<EventId, string[]>();
-  /** Faults that somebody ended one by one, which need a name. */
+  /**
+   * Faults that were healed individually. The scenario must name them so that a `heal` step can refer to
+   * them.
+   */
   readonly #ended = new Set<string>();
   readonly #events: readonly TraceEvent[];
-  /** Whether a leader can be asked to let another one lead. */
+  /** True if the protocol supports leadership transfer. */
   readonly #handsOver: boolean;
-  /** When the step that is being written comes. */
+  /** The cluster's state at the time of the step being generated. */
   readonly #standing = new Situation();
-  /** The latest term whose leader the steps have made sure of. */
+  /** The latest term whose leader the generated steps have already established. */
   #termMade = 0;
-  /** The term that follows if a transfer that was asked for succeeds, and its leader. */
+  /** The term and leader that result if the last requested leadership transfer succeeds. */
   #handed: { readonly node: NodeId; readonly term: number } | undefined;
 
   constructor(events: readonly TraceEvent[], nodes: readonly NodeId[], protocol: string | undefined) {
@@ -129,7 +137,10 @@ class Course {
     return steps;
   }
 
-  /** Who leads in another run is left to chance, and what was done was done to this one or to one of the others. */
+  /**
+   * Returns the steps that make the recorded leader the leader again. Elections are random, and it matters
+   * whether a command hit the leader or a follower.
+   */
   #sameLeader(): Step[] {
     const { leader, canTransfer } = this.#standing;
     if (leader === undefined || leader.term === this.#termMade || !canTransfer) return [];
@@ -138,7 +149,10 @@ class Course {
     return this.firstNodes === 1 || isHanded ? [] : [this.#takeOver(leader.node)];
   }
 
-  /** Where nobody hands over, whoever campaigns wins; the one that leads already refuses to. */
+  /**
+   * Returns a step that makes `node` the leader. Without leadership transfer, the node starts an election
+   * instead, which it rejects if it is already the leader.
+   */
   #takeOver(node: NodeId): Step {
     return this.#handsOver ? { transfer: node } : { campaign: node, refused: 'allowed' };
   }
@@ -170,7 +184,7 @@ class Course {
     }
   }
 
-  /** Whether a node is new, or one that is there changes what it is. */
+  /** Converts a membership change into a step, distinguishing new nodes from promotions and demotions. */
   #changes({ changes, transition, awaited }: Asked<'change-membership'>): Step {
     const add: object[] = [];
     const promote: NodeId[] = [];
@@ -192,20 +206,26 @@ class Course {
     return { ...Object.fromEntries(said), ...how, ...(awaited === false ? { awaited } : {}) };
   }
 
-  /** A partition into groups as people would write it; anything else as it is recorded. */
+  /**
+   * Converts a fault into a step. A partition into groups uses the readable `groups` form; other faults are
+   * written as recorded.
+   */
   #fault(fault: Fault): Step {
     if (fault.type !== 'partition') return { fault };
     const groups = groupsOf(fault.links, [...this.#ever].sort());
     return groups === undefined ? { fault } : { partition: { groups } };
   }
 
-  /** Faults that nobody asked for have no name; what they took down is started again. */
+  /** Returns the step that heals a fault. Faults that no command started have no name and produce no step. */
   #ends(fault: string): Step[] {
     const isAsked = [...this.#begun.values()].some((faults) => faults.includes(fault));
     return isAsked ? [{ heal: nameOf(fault) }] : [];
   }
 
-  /** Ids of messages mean nothing in another run: whose they were, of which type, and how many of those had waited longer does. */
+  /**
+   * Converts a release command into steps. Message ids differ between runs, so messages are identified by
+   * sender, type and position in the queue.
+   */
   #releases({ node: on, which, how }: Asked<'release'>): Step[] {
     const said = how === 'deliver' ? {} : { how };
     if (!Array.isArray(which))
@@ -229,13 +249,19 @@ class Course {
   }
 }
 
-/** Who waits for a leader asks in the same nanosecond of virtual time, in which sources stand in the order of their names. */
+/**
+ * Sorts role changes first among events with the same timestamp. In virtual time, a command that waited for a
+ * leader has the same timestamp as the election, and the trace breaks ties by source name.
+ */
 function ledBeforeAsked(events: readonly TraceEvent[]): readonly TraceEvent[] {
   const rank = ({ kind }: TraceEvent): number => (kind === 'role' ? 0 : 1);
   return events.toSorted((a, b) => a.atNs - b.atNs || rank(a) - rank(b));
 }
 
-/** From when on writes can be served: somebody leads or, where nobody does, every node proposes. */
+/**
+ * Returns the time from which the cluster can serve writes: when a leader is elected or, in basic Paxos, when
+ * every node is a proposer.
+ */
 function servingNs(
   events: readonly TraceEvent[],
   nodes: readonly NodeId[],
@@ -251,7 +277,7 @@ function servingNs(
   return Math.max(...since);
 }
 
-/** What was asked of the lab and not refused. */
+/** Returns the operator commands that the lab did not reject. */
 function withoutRefused(events: readonly TraceEvent[]): Operator[] {
   const asked: Operator[] = [];
   for (const event of events) {
@@ -260,7 +286,7 @@ function withoutRefused(events: readonly TraceEvent[]): Operator[] {
       asked.push(event);
       continue;
     }
-    // Recorded once when it was asked, and again when it was refused.
+    // A rejected command is recorded twice: when it is issued and when it is rejected.
     const text = JSON.stringify(event.command);
     const at = asked.findLastIndex(({ command }) => JSON.stringify(command) === text);
     if (at >= 0) asked.splice(at, 1);
@@ -334,12 +360,12 @@ function plainAction(command: Asked): Step[] {
     case 'copy-disk':
       return [{ [RENAMED[command.kind] ?? command.kind]: command.node }];
     default:
-      // Told to people, not to the cluster.
+      // The remaining commands do not affect the cluster.
       return [];
   }
 }
 
-/** One without a bound promised nothing. */
+/** Converts a stable phase into a step. A phase without a time bound asserts nothing, so it is skipped. */
 function stablePhase({ healthy, boundMs, calmMs }: Asked<'stable-phase'>): Step[] {
   if (typeof boundMs !== 'number') return [];
   const calm = typeof calmMs === 'number' ? { noLeaderChange: inWords(calmMs * 1e6) } : {};
@@ -350,7 +376,7 @@ function additionOf({ node, as }: Asked<'add-node'>): WantedChange {
   return { kind: as === 'voter' ? 'add-voter' : 'add-learner', node };
 }
 
-/** `f3` is a fault of that run; a name says it of this one. */
+/** Converts a recorded fault id such as `f3` into a fault name for the scenario. */
 function nameOf(fault: string): string {
   return `fault-${fault.slice(1)}`;
 }
@@ -363,7 +389,7 @@ function inWords(ns: Nanoseconds): string {
   return `${Number((ns / 1e9).toFixed(3))}s`;
 }
 
-/** Steps one a block, what stands in them on one line. */
+/** Serializes a scenario as YAML, with each step as a block and its nested values inline. */
 function textOf(scenario: object): string {
   const document = new Document(scenario, { aliasDuplicateObjects: false });
   visit(document, {

@@ -1,4 +1,4 @@
-/** The scenario language: what happens in a run and what is expected of it. */
+/** The scenario file format, which defines the steps of a run and its expected outcome. */
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
@@ -28,7 +28,7 @@ export const scenarioSchema = z
     version: z.literal(1, 'this version of Quorum Lab reads scenarios of version 1'),
     title: z.string().trim().min(1).max(120),
     description: z.string().default(''),
-    /** Under which heading it is listed. */
+    /** The heading under which the scenario is listed. */
     group: z.string().trim().min(1).max(40).default('Scenarios'),
     cluster: z.strictObject({
       nodes: z
@@ -40,18 +40,23 @@ export const scenarioSchema = z
         error: ({ input }) =>
           `there is no profile "${String(input)}"; there are ${profileNames().join(', ')}`,
       }),
-      /** The profile's unless said; what only that one has is left out. */
+      /** Defaults to the profile's protocol. Profile options that this protocol lacks are ignored. */
       protocol: z.enum(protocolIds, `a protocol is ${protocolIds.join(' or ')}`).optional(),
       options: optionsSchema.default({}),
-      /** false: the steps begin when all nodes are up and connected, so that a step may say who is to be the first leader. */
+      /**
+       * If false, the steps start as soon as all nodes are up and connected, so that a step can choose the
+       * first leader.
+       */
       awaitLeader: z.boolean('true or false').default(true),
     }),
-    /** On which it can be run; the simulation has no disks to damage and no points to die at. */
+    /**
+     * The engines that can run the scenario. The simulation does not support disk corruption or crash points.
+     */
     engines: z
       .array(z.enum(['process', 'simulation'], 'an engine is process or simulation'))
       .min(1, 'at least one')
       .default(['process', 'simulation']),
-    /** Every node has this planted bug, and `finding` says what shows it. */
+    /** The bug to plant in every node. A `finding` expectation names the rule that detects it. */
     bug: z.enum(PLANTED_BUGS, `a planted bug is one of ${PLANTED_BUGS.join(', ')}`).optional(),
     workload: z
       .strictObject({
@@ -62,7 +67,7 @@ export const scenarioSchema = z
         readRatio: WORKLOAD_FIELDS.readRatio.default(0),
       })
       .default({ clients: 0, keys: 100, valueBytes: 128, readRatio: 0 }),
-    /** How long a client waits for an answer; some times the longest election timeout unless said. */
+    /** How long a client waits for a reply. Defaults to a multiple of the maximum election timeout. */
     patience: durationSchema.optional(),
     steps: z.array(stepSchema).min(1).max(1_000),
     expect: z.array(expectationForm).default([]),
@@ -93,7 +98,10 @@ function setsClients({ workload }: ScenarioStep): boolean {
   return workload !== undefined && workload.clients > 0;
 }
 
-/** That its protocol has what is asked for, and that it goes together. */
+/**
+ * Validates that the scenario's protocol supports its options, bug and steps, and that the options are
+ * compatible.
+ */
 function checkProtocol(
   { cluster, steps, expect, bug }: Pick<Scenario, 'cluster' | 'steps' | 'expect' | 'bug'>,
   context: z.RefinementCtx,
@@ -117,7 +125,10 @@ export function noSuchBug(protocol: ProtocolId, bug: string): string {
   return `${protocolName(protocol)} cannot have the bug ${bug}; it can have ${plantedBugsOf(protocol).join(', ')}`;
 }
 
-/** Steps in blocks are left to the replicas: in which order they come is not known here. */
+/**
+ * Validates top-level `options` steps. Steps inside blocks are validated by the replicas at run time, because
+ * their order is not known here.
+ */
 function checkOptionSteps(
   { protocol, options: base }: Profile,
   overrides: OptionOverrides,
@@ -137,7 +148,7 @@ function checkOptionSteps(
   }
 }
 
-/** A scenario, and its text as a run keeps it. */
+/** A parsed scenario and the text to store in its trace. */
 export interface WrittenScenario {
   readonly scenario: Scenario;
   readonly text: string;
@@ -148,17 +159,20 @@ export function readScenario(file: string): WrittenScenario {
   return written(readYamlFile(file, scenarioSchema));
 }
 
-/** The same of its text; `file` is used in messages only. Throws {@link FileError}. */
+/** Like {@link readScenario}, but reads from a string. `file` is used only in error messages. */
 export function readScenarioText(file: string, text: string): WrittenScenario {
   return written(readYaml(file, text, scenarioSchema));
 }
 
-/** Throws {@link FileError}. */
+/** Parses scenario text. Throws {@link FileError} if it is invalid. */
 export function parseScenario(file: string, text: string): Scenario {
   return readScenarioText(file, text).scenario;
 }
 
-/** The same of the text that a run kept, now or by an earlier version. Throws {@link FileError}. */
+/**
+ * Parses the scenario text stored in a trace by this or an earlier version. Throws {@link FileError} if it is
+ * invalid.
+ */
 export function readKeptScenario(file: string, text: string): Scenario {
   return readKeptYaml(file, text, scenarioSchema);
 }
@@ -176,14 +190,14 @@ export function shippedScenarios(): ShippedScenario[] {
 }
 
 /**
- * One for each planted bug, `bugs/ID`: it brings the bug out. Where a protocol needs other steps for that, `bugs/PROTOCOL-ID` has them, too: without a
- * leader nobody campaigns.
+ * Returns the scenarios that trigger the planted bugs, named `bugs/ID`. If a protocol needs different steps
+ * (basic Paxos has no elections, for example), they are in `bugs/PROTOCOL-ID`.
  */
 export function bugScenarios(): ShippedScenario[] {
   return namesIn('bugs/').map(shippedAs);
 }
 
-/** The fields of a scenario that a list shows. */
+/** The scenario fields shown in lists. */
 const headSchema = z
   .object(scenarioSchema.shape)
   .pick({ title: true, description: true, group: true, cluster: true });
@@ -192,7 +206,10 @@ export interface ScenarioHead extends z.infer<typeof headSchema> {
   readonly name: string;
 }
 
-/** Shipped files say their steps last, and those are most of the work of reading them: the lab answers nobody meanwhile. */
+/**
+ * Lists built-in scenarios without parsing their steps. The steps come last in each file and account for most
+ * of the parsing time, during which the lab cannot serve requests.
+ */
 export function shippedHeads(within: 'bugs/' | ''): ScenarioHead[] {
   return namesIn(within).map((name) => {
     const file = path.join(scenarioFolder(), `${name}.yaml`);
@@ -217,9 +234,9 @@ function scenarioFolder(): string {
 }
 
 /**
- * Throws {@link FileError} for a name that is no shipped scenario.
+ * Returns a built-in scenario. Throws {@link FileError} if the name is unknown.
  *
- * @param protocol with which it is to run: that of a planted bug may have other steps for it
+ * @param protocol The protocol to run with. A bug scenario may have a variant for that protocol.
  */
 export function shippedScenario(name: string, protocol?: string): ShippedScenario {
   const names = namesIn(name.startsWith('bugs/') ? 'bugs/' : '');

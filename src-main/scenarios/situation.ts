@@ -1,10 +1,10 @@
-/** How things stood in a recorded run when somebody asked for something: who led, and what doors held. */
+/** Tracks the leader and the held messages while the events of a recorded run are replayed. */
 import type { NodeId } from '../consensus/replica.ts';
 import type { EventKind, FaultId, TraceEvent } from '../trace/model/events.ts';
 import { cutsBetweenGroups, endsOf, linkName } from '../trace/model/faults/links.ts';
 import { stopsMessages } from '../trace/model/faults/stopping.ts';
 
-/** The kinds of events that tell of it. */
+/** The event kinds that {@link Situation} needs. */
 export const STANDING_KINDS = [
   'role',
   'process-exited',
@@ -30,7 +30,7 @@ export class Situation {
   readonly #held = new Map<NodeId, Hold[]>();
   readonly #stopping = new Set<FaultId>();
 
-  /** Who was elected last, if it has neither stepped down nor stood still since. */
+  /** The most recently elected leader, unless it has since stepped down, exited or been paused. */
   get leader(): { readonly node: NodeId; readonly term: number } | undefined {
     return this.#leader;
   }
@@ -39,12 +39,12 @@ export class Situation {
     return this.#stopping.size === 0;
   }
 
-  /** Messages in the doors of this node, the one that has waited longest first. */
+  /** Returns the messages held for this node, oldest first. */
   heldBy(node: NodeId): readonly Hold[] {
     return this.#held.get(node) ?? [];
   }
 
-  /** In order of time. */
+  /** Applies an event. Events must be passed in time order. */
   take(event: TraceEvent): void {
     switch (event.kind) {
       case 'role':
@@ -83,7 +83,10 @@ export class Situation {
   }
 }
 
-/** The groups that these cuts part the nodes into; undefined where they are no such partition. */
+/**
+ * Returns the groups that the blocked links divide the nodes into, or undefined if the links do not form a
+ * clean partition.
+ */
 export function groupsOf(links: readonly string[], nodes: readonly NodeId[]): NodeId[][] | undefined {
   const groups = new Map<string, NodeId[]>();
   for (const node of nodes) {

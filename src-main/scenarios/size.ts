@@ -1,11 +1,11 @@
-/** Sizes as people write them: `500MB`, `1.5 GB`; in powers of two `512 MiB`. */
+/** Parses human-readable sizes: `500MB`, `1.5 GB`, or binary units such as `512 MiB`. */
 import { z } from 'zod';
 
 const UNITS = 'KMGT';
 
 export const SIZE_PATTERN = String.raw`^\d+(\.\d+)?\s*[kKmMgGtT][iI]?[bB]$`;
 
-/** Bytes, or undefined for anything that is no size, nothing included. */
+/** Returns the size in bytes, or undefined if the text is not a valid size or is zero. */
 export function parseSize(text: string): number | undefined {
   const [, number, unit = '', binary] =
     /^(\d+(?:\.\d+)?)\s*([KMGT])(I?)B$/.exec(text.trim().toUpperCase()) ?? [];
@@ -15,7 +15,7 @@ export function parseSize(text: string): number | undefined {
 
 export const sizeInput = z.string('a size such as 750 MB');
 
-/** A size in a file; bytes once parsed. */
+/** The schema for a size in a file. Parses to bytes. */
 export const sizeSchema = sizeInput.transform((text, context) => {
   const bytes = parseSize(text);
   if (bytes !== undefined) return bytes;
