@@ -88,5 +88,5 @@ export function protocolsOf({ cluster, steps, expect, bug }: Scenario): Protocol
 /** Returns a note that lists the dropped options, or undefined if none were dropped. */
 export function leftOutWords({ protocol, leftOut }: Omit<Beginning, 'options'>): string | undefined {
   if (leftOut.length === 0) return undefined;
-  return `Left out, because ${protocolName(protocol)} does not have it: ${leftOut.join(', ')}`;
+  return `Options ignored because ${protocolName(protocol)} does not have them: ${leftOut.join(', ')}`;
 }

@@ -52,30 +52,30 @@ export function meet(expectation: Expectation, outcome: Outcome): MetExpectation
     const found = findings.find(({ rule }) => finding.some((wanted) => wanted === rule));
     const others = findings.map(({ rule }) => rule).join(', ') || 'nothing';
     const measured = found === undefined ? others : `${found.rule}: ${found.text}`;
-    const whose = finding.length > 3 ? 'a rule' : finding.join(' or ');
-    return { text: `a finding of ${whose}`, met: found !== undefined, measured };
+    const whose = finding.length > 3 ? 'any expected rule' : finding.join(' or ');
+    return { text: `a violation of ${whose}`, met: found !== undefined, measured };
   }
   if (noFinding !== undefined) {
     // An unknown verdict never counts as a pass.
     const [found] = [...findings.map(({ text }) => text), ...doubts];
-    return { text: 'no finding', met: found === undefined, measured: found ?? 'none' };
+    return { text: 'no findings', met: found === undefined, measured: found ?? 'none' };
   }
   if (gaps !== undefined)
-    return { text: 'no gap in the trace', met: outcome.gaps === 0, measured: `${outcome.gaps}` };
+    return { text: 'no gaps in the trace', met: outcome.gaps === 0, measured: `${outcome.gaps}` };
   if (memoryUnder !== undefined) return meetMemory(memoryUnder, outcome.memory);
   if (leaderChanges !== undefined) return meetLeaderChanges(leaderChanges, outcome);
   if (termsWithoutLeader !== undefined) return meetTerms(termsWithoutLeader, outcome);
   if (ballotsOutbid !== undefined) {
     const count = outcome.ballots.reduce((sum, { outbid }) => sum + outbid, 0);
-    return within('ballots outbid', count, ballotsOutbid);
+    return within('preempted ballots', count, ballotsOutbid);
   }
   const writes = expectedWrites(expectation);
   if (writes?.during !== undefined) return meetWrites(writes, writes.during, outcome);
   if (noLeaderChange?.during !== undefined)
     return meetLeaderChanges({ atMost: 0, during: noLeaderChange.during }, outcome);
   const { lost } = outcome;
-  const measured = lost === null ? 'nobody can say' : `${lost} lost`;
-  return { text: 'no acknowledged write lost', met: lost === 0, measured };
+  const measured = lost === null ? 'unknown' : `${lost} lost`;
+  return { text: 'no acknowledged writes lost', met: lost === 0, measured };
 }
 
 function meetNewLeader(withinMs: number, elections: readonly ElectionRow[]): MetExpectation {
@@ -91,19 +91,19 @@ function meetNewLeader(withinMs: number, elections: readonly ElectionRow[]): Met
 function meetCompacted({ configuration, disks }: Audited): MetExpectation {
   const members = disks.filter(({ node }) => isMember(configuration, node));
   const whole = members.filter(({ snapshot, compacted }) => snapshot === null || compacted === 0);
-  const text = 'every member compacted its log behind a snapshot';
+  const text = 'every member took a snapshot and compacted its log';
   if (whole.length > 0) {
     return { text, met: false, measured: `${whole.map(({ node }) => node).join(', ')} did not` };
   }
   const first = members.map(({ node, compacted, last }) => `${node} ${compacted + 1}–${last}`).join(', ');
-  return { text, met: members.length > 0, measured: `logs hold ${first}` };
+  return { text, met: members.length > 0, measured: `logs contain entries ${first}` };
 }
 
 function meetMemory(bytesMax: number, memory: readonly ProcessMemory[]): MetExpectation {
-  const text = `no process holds ${shortSizeText(bytesMax)} of memory`;
+  const text = `every process uses less than ${shortSizeText(bytesMax)} of memory`;
   const [most] = memory.toSorted((a, b) => b.maxBytes - a.maxBytes);
-  if (most === undefined) return { text, met: true, measured: 'there was none to look at' };
-  const measured = `${most.process} held ${shortSizeText(most.maxBytes)}`;
+  if (most === undefined) return { text, met: true, measured: 'memory was not measured' };
+  const measured = `${most.process} used ${shortSizeText(most.maxBytes)}`;
   return { text, met: most.maxBytes < bytesMax, measured };
 }
 
@@ -113,7 +113,7 @@ function meetLeaderChanges(bounds: Bounds, outcome: Outcome): MetExpectation {
   const changes = outcome.elections
     .slice(1)
     .filter(({ electedNs }) => stretches === undefined || isIn(stretches, electedNs));
-  return within('changes of leader', changes.length, bounds);
+  return within('leader changes', changes.length, bounds);
 }
 
 function meetTerms(bounds: Bounds, { audit, elections }: Outcome): MetExpectation {
@@ -131,7 +131,7 @@ function meetWrites(writes: ExpectedWrites, during: string, outcome: Outcome): M
     toNs,
   }));
   if (writes.mustStop && !counted.some(({ fromNs, toNs }) => toNs > fromNs))
-    return { text: writes.text, met: false, measured: 'it was over at once' };
+    return { text: writes.text, met: false, measured: 'the fault was too short to measure' };
   return writes.meet(outcome.audit.acknowledgedNs.filter((atNs) => isIn(counted, atNs)).length);
 }
 

@@ -61,7 +61,7 @@ export function replayOf({ title, profile, scenario, simulated }: TraceInfo): Re
       : { kind: 'scenario', scenario: readKeptScenario('scenario', scenario), ...simulated };
   } catch (error) {
     throw new ForkRefused(
-      `The run "${title}" was simulated, and its trace holds nothing that could be replayed (${(error as Error).message.replace(/\.$/, '')}). On a command line, "${commandText('fork --engine process')}" starts a new cluster from it.`,
+      `The simulated run "${title}" cannot be replayed from its trace (${(error as Error).message.replace(/\.$/, '')}). To start a new cluster from its state, use "${commandText('fork --engine process')}".`,
     );
   }
 }
@@ -80,15 +80,15 @@ export async function replayOrRestore<T>(
   } catch (error) {
     if (!(error instanceof ReplayMismatch)) throw error;
     return restore(
-      `${error.message} The fork therefore restores the state of the nodes from the trace and runs on real processes. Steps and faults that the first run had planned for later are not performed.`,
+      `${error.message} The fork therefore restores the state of the nodes from the trace and runs on real processes. The remaining steps and faults of the original run are skipped.`,
     );
   }
 }
 
 /** Returns the default title of a forked run. The suffix of an earlier fork is replaced, not repeated. */
 export function forkTitle({ info, atNs }: Moment): string {
-  const first = info.title.replace(/, from \d+\.\d{3} s on$/, '');
-  return `${first.slice(0, 90)}, from ${seconds(atNs)} on`;
+  const first = info.title.replace(/, (?:forked at \d+\.\d{3} s|from \d+\.\d{3} s on)$/, '');
+  return `${first.slice(0, 90)}, forked at ${seconds(atNs)}`;
 }
 
 /**
@@ -197,14 +197,14 @@ interface EndedEarly {
   readonly tooLong: string;
 }
 
-const NOT_OVER = `The simulation was not over after ${SIMULATION_MS_MAX / 60_000} minutes and was ended; nothing of it is left.`;
+const NOT_OVER = `The simulation did not finish within ${SIMULATION_MS_MAX / 60_000} minutes and was stopped. Nothing was saved.`;
 const FORK_ENDED: EndedEarly = {
-  interrupted: 'The fork was interrupted; nothing of it is left.',
-  tooLong: `${NOT_OVER} Fork an earlier moment, or let the new run be shorter.`,
+  interrupted: 'The fork was interrupted. Nothing was saved.',
+  tooLong: `${NOT_OVER} Fork from an earlier time, or make the new run shorter.`,
 };
 const SIMULATION_ENDED: EndedEarly = {
-  interrupted: 'The simulation was cancelled; nothing of it is left.',
-  tooLong: `${NOT_OVER} Run a shorter one again, or this one with another seed.`,
+  interrupted: 'The simulation was cancelled. Nothing was saved.',
+  tooLong: `${NOT_OVER} Try a shorter run or a different seed.`,
 };
 
 /**
@@ -317,13 +317,13 @@ export async function prepareFork(
   const { bug = scheduledBug(info), ...recorded } = info.options as ProtocolOptions & { bug?: string };
   const { protocol } = info;
   if (!isProtocol(protocol))
-    throw new ForkRefused(`The run "${info.title}" is one of ${protocol}, which this lab does not run.`);
+    throw new ForkRefused(`The run "${info.title}" uses ${protocol}, which Quorum Lab cannot run.`);
   const rules = protocolNamed(protocol).options;
   const voters = info.nodes.length;
   const before = refusing(() => rules.resolve(recorded));
   const options = withOverrides(before, continuation.options);
   const flaw = flawOfOptions(protocol, options, voters)?.text ?? rules.flawOnDisks?.(before, options, voters);
-  if (flaw !== undefined) throw new ForkRefused(`No cluster can go on like that: ${flaw}.`);
+  if (flaw !== undefined) throw new ForkRefused(`Cannot fork with these options: ${flaw}.`);
   const planted = plantedBugsOf(protocol).find((known) => known === bug);
   const plan = {
     title: forkTitle(moment),
@@ -354,7 +354,7 @@ export async function prepareFork(
 
 /** Returns a sentence that reports how many events a replayed run shares with the original. */
 export function describeReplayed(sameEvents: number): string {
-  return `All ${sameEvents} events up to the moment are the same as in the first run.`;
+  return `All ${sameEvents} events before the fork are identical to those of the original run.`;
 }
 
 /** Returns a sentence that compares the committed entries of the fork with those of the original run. */
@@ -364,18 +364,18 @@ export function describeCommitted(
 ): string {
   const words = wordsOf(header.protocol);
   const { committed } = fork.restoration;
-  if (committed === null) return `Nothing was ${words.committed} at that moment.`;
-  const { index, hash } = committed;
+  if (committed === null) return `Nothing had been ${words.committed} at that time.`;
+  const { index } = committed;
   const [be, entries] =
     index === 1 ? ['is', `${capital(words.entry)} 1`] : ['are', `${capital(words.entries)} 1 to ${index}`];
   if (same.length === 0)
-    return `${entries} ${index === 1 ? 'was' : 'were'} ${words.committed}; no node that came up holds that much.`;
-  return `${entries}, ${words.committed} in the first run, ${be} the same on ${same.join(', ')} (chain hash ${hash}).`;
+    return `${entries} ${index === 1 ? 'was' : 'were'} ${words.committed}, but none of the nodes that started has a log that long.`;
+  return `${entries}, ${words.committed} in the original run, ${be} identical on ${same.join(', ')}.`;
 }
 
 function afterTheEnd({ info, atNs }: Moment): ForkRefused {
   return new ForkRefused(
-    `The run "${info.title}" ended at ${seconds(info.durationNs)}; there is nothing to go on from at ${seconds(atNs)}. Choose a moment before its end.`,
+    `Cannot fork at ${seconds(atNs)}: the run "${info.title}" ended at ${seconds(info.durationNs)}. Choose an earlier time.`,
   );
 }
 

@@ -136,7 +136,9 @@ export async function judgeScenario(
       await writeFindings(judged.traceFile, runId, judged.verdict ? ofDisks : findings, reaper);
       const { named } = judged;
       const doubts = verdict.rules.flatMap(({ rule, verdict, reason }) =>
-        verdict === 'unknown' ? [`${rule} is unknown: ${reason ?? 'not everything could be seen'}`] : [],
+        verdict === 'unknown'
+          ? [`${rule} is unknown: ${reason ?? 'the trace does not record everything that the rule needs'}`]
+          : [],
       );
       const lost = lostWrites(audited, verdict);
       const outcome = {

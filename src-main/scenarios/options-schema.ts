@@ -52,18 +52,22 @@ function fieldOf(form: OptionForm): z.ZodType {
       const bound = numberOf(form.of).optional();
       return z.strictObject(
         { min: bound, max: bound },
-        { error: ({ code }) => (code === 'invalid_type' ? `a record such as ${form.example}` : undefined) },
+        { error: ({ code }) => (code === 'invalid_type' ? `a mapping such as ${form.example}` : undefined) },
       );
     }
     case 'by-phase': {
       const quorum = wholeOf(form.of).optional();
       return z.strictObject(
         { prepare: quorum, accept: quorum },
-        { error: ({ code }) => (code === 'invalid_type' ? `a record such as ${form.example}` : undefined) },
+        { error: ({ code }) => (code === 'invalid_type' ? `a mapping such as ${form.example}` : undefined) },
       );
     }
     case 'by-node':
-      return z.record(z.string().regex(/^n[1-9]$/, 'a node is n1 to n9'), wholeOf(form.of), form.example);
+      return z.record(
+        z.string().regex(/^n[1-9]$/, 'a node name from n1 to n9'),
+        wholeOf(form.of),
+        form.example,
+      );
   }
 }
 

@@ -106,7 +106,7 @@ export function flawOfOptions(
   const { forms, flaw } = protocolNamed(protocol).options;
   const foreign = Object.keys(options).find((name) => !Object.hasOwn(forms, name));
   if (foreign !== undefined)
-    return { option: foreign, text: `${foreign} is no option of ${protocolName(protocol)}` };
+    return { option: foreign, text: `${foreign} is not an option of ${protocolName(protocol)}` };
   const text = flaw(options, voters);
   // Report the error at the first option that the message mentions.
   if (text !== undefined)
@@ -115,6 +115,6 @@ export function flawOfOptions(
   if (heartbeatMs < electionTimeoutMs.min) return undefined;
   return {
     option: 'heartbeatMs',
-    text: `a heartbeat every ${heartbeatMs} ms cannot keep a leader whose followers time out after ${electionTimeoutMs.min} ms; make heartbeatMs smaller than electionTimeoutMs.min`,
+    text: `a heartbeat every ${heartbeatMs} ms is too slow for followers that time out after ${electionTimeoutMs.min} ms; make heartbeatMs smaller than electionTimeoutMs.min`,
   };
 }

@@ -14,7 +14,7 @@ const sourced = z.strictObject({ source: z.string().min(1), options: optionsSche
 const profileSchema = z
   .strictObject({
     format: z.literal('quorum-lab/profile'),
-    version: z.literal(1, 'this version of Quorum Lab reads profiles of version 1'),
+    version: z.literal(1, 'this version of Quorum Lab supports only version 1 profiles'),
     title: z.string().min(1),
     description: z.string(),
     protocol: z.literal('raft'),
@@ -28,7 +28,7 @@ const profileSchema = z
     documented: sourced.optional(),
   })
   .refine(({ options, shipped }) => (options === undefined) !== (shipped === undefined), {
-    error: 'a profile has either options or what is shipped',
+    error: 'a profile must have exactly one of "options" and "shipped"',
   });
 
 export interface Profile {
@@ -48,7 +48,7 @@ export function resolveOptions(
 ): ProtocolOptions {
   const options = withOverrides(base, ...overrides);
   const flaw = flawOfOptions(protocol, options);
-  if (flaw !== undefined) throw new FileError(`These options do not go together: ${flaw.text}.`);
+  if (flaw !== undefined) throw new FileError(`These options are incompatible: ${flaw.text}.`);
   return options;
 }
 
@@ -93,7 +93,7 @@ function profilesIn(name: string): Profile[] {
   return [
     profile,
     {
-      ...{ ...common, name: `${name}${DOCUMENTED}`, title: `${title}, as documented`, source },
+      ...{ ...common, name: `${name}${DOCUMENTED}`, title: `${title}, as described in the article`, source },
       description: `${source}.`,
       options: resolveOptions(paper, documented.options),
     },
@@ -122,5 +122,5 @@ export function readProfile(name: string, protocol?: ProtocolId): ProfileTaken {
     const taken = protocol ?? profile.protocol;
     return { ...profile, protocol: taken, ...carriedOver(profile.options, profile.protocol, taken) };
   }
-  throw new FileError(`There is no profile "${name}"; there are ${profileNames().join(', ')}.`);
+  throw new FileError(`Unknown profile "${name}". Available profiles: ${profileNames().join(', ')}.`);
 }

@@ -130,11 +130,11 @@ async function record(
     },
     {
       limitReached: (reason) => {
-        limit = `The run was ended: ${reason}.`;
+        limit = `The run was stopped: ${reason}.`;
         failed.abort();
       },
       stoppedAt: ({ rule, text }, done) => {
-        limit ??= `The run was stopped at a finding of ${rule}: ${text}`;
+        limit ??= `The run was stopped at a violation of ${rule}: ${text}`;
         frozen = done;
         failed.abort();
       },
@@ -165,7 +165,7 @@ async function record(
   }
   // A partial recording can still be checked. It is useless for measurement, so an unchecked run throws
   // below.
-  if (checked && recordingError !== undefined) limit ??= `The run was ended: ${recordingError}.`;
+  if (checked && recordingError !== undefined) limit ??= `The run was stopped: ${recordingError}.`;
   const reason = reasonOf(limit, run.signal?.aborted === true, performed, stepError);
   await frozen;
   const { verdict } = await cluster.stop(reason).catch((error: unknown): ClusterEnd => {
@@ -174,7 +174,7 @@ async function record(
   });
   if (!checked && recordingError !== undefined) throw new ScenarioFailed(recordingError);
   if (stepError !== undefined) throw stepError;
-  if (performed === undefined) throw new Error('nothing was performed');
+  if (performed === undefined) throw new Error('the scenario did not run');
   return { performed: { ...performed, failure: limit ?? performed.failure }, verdict };
 }
 
@@ -185,9 +185,9 @@ function reasonOf(
   error: unknown,
 ): string {
   if (limit !== undefined) return limit;
-  if (isStopped) return performed?.interrupted === false ? 'the scenario was over' : 'stopped by the user';
+  if (isStopped) return performed?.interrupted === false ? 'the scenario finished' : 'stopped by the user';
   if (error instanceof Error) return error.message;
-  return performed?.failure ?? 'the scenario was over';
+  return performed?.failure ?? 'the scenario finished';
 }
 
 function disksIn(folder: string): string[] {

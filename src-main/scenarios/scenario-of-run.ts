@@ -46,7 +46,7 @@ export function scenarioOfRun(run: WatchedRun): string {
     format: 'quorum-lab/scenario',
     version: 1,
     title: `${info.title} again`.slice(0, 120),
-    description: `Written from what was done to the run "${info.title}" (seed ${info.seed}).`,
+    description: `Generated from the commands and faults of the run "${info.title}" (seed ${info.seed}).`,
     cluster: {
       nodes: course.firstNodes,
       profile: info.profile,

@@ -24,8 +24,8 @@ const protocolIds = Object.keys(PROTOCOLS) as [ProtocolId, ...ProtocolId[]];
 
 export const scenarioSchema = z
   .strictObject({
-    format: z.literal('quorum-lab/scenario', 'a scenario begins with "format: quorum-lab/scenario"'),
-    version: z.literal(1, 'this version of Quorum Lab reads scenarios of version 1'),
+    format: z.literal('quorum-lab/scenario', 'a scenario must start with "format: quorum-lab/scenario"'),
+    version: z.literal(1, 'this version of Quorum Lab supports only version 1 scenarios'),
     title: z.string().trim().min(1).max(120),
     description: z.string().default(''),
     /** The heading under which the scenario is listed. */
@@ -38,10 +38,10 @@ export const scenarioSchema = z
         .max(NODES_MAX, `a cluster has ${NODES_MIN} to ${NODES_MAX} nodes`),
       profile: z.string().refine((name) => profileNames().includes(name), {
         error: ({ input }) =>
-          `there is no profile "${String(input)}"; there are ${profileNames().join(', ')}`,
+          `unknown profile "${String(input)}"; available profiles: ${profileNames().join(', ')}`,
       }),
       /** Defaults to the profile's protocol. Profile options that this protocol lacks are ignored. */
-      protocol: z.enum(protocolIds, `a protocol is ${protocolIds.join(' or ')}`).optional(),
+      protocol: z.enum(protocolIds, `the protocol must be ${protocolIds.join(' or ')}`).optional(),
       options: optionsSchema.default({}),
       /**
        * If false, the steps start as soon as all nodes are up and connected, so that a step can choose the
@@ -53,11 +53,11 @@ export const scenarioSchema = z
      * The engines that can run the scenario. The simulation does not support disk corruption or crash points.
      */
     engines: z
-      .array(z.enum(['process', 'simulation'], 'an engine is process or simulation'))
-      .min(1, 'at least one')
+      .array(z.enum(['process', 'simulation'], 'the engine must be process or simulation'))
+      .min(1, 'list at least one engine')
       .default(['process', 'simulation']),
     /** The bug to plant in every node. A `finding` expectation names the rule that detects it. */
-    bug: z.enum(PLANTED_BUGS, `a planted bug is one of ${PLANTED_BUGS.join(', ')}`).optional(),
+    bug: z.enum(PLANTED_BUGS, `the planted bug must be one of ${PLANTED_BUGS.join(', ')}`).optional(),
     workload: z
       .strictObject({
         clients: WORKLOAD_FIELDS.clients.default(0),
@@ -82,7 +82,7 @@ export const scenarioSchema = z
       context.addIssue({
         code: 'custom',
         path: ['workload', 'perSecond'],
-        message: 'a rate needs clients that keep to it, as in { clients: 8, perSecond: 800 }',
+        message: 'perSecond requires at least one client, as in { clients: 8, perSecond: 800 }',
       });
     if (areLeftOpen(scenario.steps)) {
       context.addIssue({
@@ -122,7 +122,7 @@ function checkProtocol(
 }
 
 export function noSuchBug(protocol: ProtocolId, bug: string): string {
-  return `${protocolName(protocol)} cannot have the bug ${bug}; it can have ${plantedBugsOf(protocol).join(', ')}`;
+  return `${protocolName(protocol)} does not support the planted bug ${bug}; available bugs: ${plantedBugsOf(protocol).join(', ')}`;
 }
 
 /**
@@ -243,5 +243,5 @@ export function shippedScenario(name: string, protocol?: string): ShippedScenari
   const own = name.replace('bugs/', `bugs/${protocol}-`);
   const found = [own, name].find((one) => names.includes(one));
   if (found !== undefined) return shippedAs(found);
-  throw new FileError(`There is no scenario "${name}"; there are ${names.join(', ')}.`);
+  throw new FileError(`Unknown scenario "${name}". Available scenarios: ${names.join(', ')}.`);
 }

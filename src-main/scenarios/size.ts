@@ -19,6 +19,9 @@ export const sizeInput = z.string('a size such as 750 MB');
 export const sizeSchema = sizeInput.transform((text, context) => {
   const bytes = parseSize(text);
   if (bytes !== undefined) return bytes;
-  context.addIssue({ code: 'custom', message: `"${text}" is no size; write 500 MB or 2 GB` });
+  context.addIssue({
+    code: 'custom',
+    message: `"${text}" is not a valid size; use a value such as 500 MB or 2 GB`,
+  });
   return z.NEVER;
 });
