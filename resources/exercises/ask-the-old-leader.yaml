@@ -13,7 +13,7 @@ setup:
   cluster: { nodes: 5, profile: workshop, awaitLeader: false, options: { preVote: true } }
   patience: 5m
   steps:
-    # On a busy machine it may lead before it is asked to.
+    # On a busy machine, n1 may already be the leader before this step.
     - { campaign: n1, refused: allowed }
     - wait: n1 is leader
     - put: { key: colour, value: red }

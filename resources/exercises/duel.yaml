@@ -15,14 +15,15 @@ setup:
     protocol: basic-paxos
     profile: raft-paper
     options:
-      # Who is outbid tries again at once.
+      # A preempted proposer retries immediately.
       backOffMs: 0
-      # Longer than an answer takes on these links.
+      # Longer than a round trip on these links.
       heartbeatMs: 300
       electionTimeoutMs: { min: 600, max: 1200 }
   patience: 10m
   steps:
-    # So slow that the two stay in step: a busy machine holds a process up for a tenth of a second, which could let one of them win.
+    # The links are slow enough to keep the two proposers in lockstep. A busy machine can stall a process for
+    # 100 ms, which would otherwise let one of them win.
     - delay: { on: all, by: 160ms }
 
 logs: true
@@ -32,7 +33,7 @@ offers:
     do:
       - { put: { key: colour, value: red, node: n1, only: true, awaited: false } }
       - { put: { key: colour, value: green, node: n2, only: true, awaited: false } }
-  # After so many defeats a pause is many times as long.
+  # The backoff grows with each preemption, so by now the wait is many times this value.
   wait: { label: Let the one who is outbid wait, during: settled, do: { options: { backOffMs: 400 } } }
 
 questions:

@@ -11,11 +11,11 @@ source: Raft §5.3, §5.4
 
 setup:
   cluster: { nodes: 5, profile: workshop, awaitLeader: false }
-  # With a rate, so that the trace stays small.
+  # The rate is limited to keep the trace small.
   workload: { clients: 4, perSecond: 20 }
   patience: 5m
   steps:
-    # On a busy machine it may lead before it is asked to.
+    # On a busy machine, n1 may already be the leader before this step.
     - { campaign: n1, refused: allowed }
     - wait: n1 is leader
     - wait: 5 operations acknowledged

@@ -9,7 +9,7 @@ goal: What a node promises must be on its disk before.
 misconception: With several copies nobody needs to wait for a disk.
 source: Raft Figure 2, dissertation §11.7.3
 
-# The simulation has no disks to lie.
+# The simulation does not model disks that ignore fsync.
 engines: [process]
 setup:
   cluster: { nodes: 3, profile: workshop }
@@ -24,12 +24,12 @@ offers:
   power:
     label: Cut the power everywhere, and switch it on
     do:
-      # Each goes right after its next write to the disk.
+      # Each node loses power right after its next disk write.
       - powerLoss: { node: all, kept: 0 }
       - put: { key: other, value: 1, awaited: false }
       - wait: 3 nodes are down
       - restart: killed
-  # Whatever was tried before, the lamp is on, and on every disk.
+  # Restores a known state, whatever the student tried before: lamp = on is stored on every disk.
   two-lie:
     label: Lamp on; then only n1 and n2 lie
     during: one-honest

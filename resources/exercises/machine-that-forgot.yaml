@@ -9,7 +9,7 @@ goal: A member of the cluster is its disk, not its name.
 misconception: A new machine under the old name is the old member.
 source: Raft dissertation §4.1, §11.7.2
 
-# The simulation has no disks to lose.
+# The simulation does not model the loss of a disk.
 engines: [process]
 setup:
   cluster: { nodes: 3, profile: workshop }
@@ -17,7 +17,7 @@ setup:
   patience: 5m
   steps:
     - wait: 20 operations acknowledged
-    # A new machine, under the old name. It is started by whoever does the exercise.
+    # Replaces n3 with an empty machine of the same name. The student starts it.
     - wipedDisk: n3
     - wait: n3 is down
 

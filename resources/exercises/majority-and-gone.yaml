@@ -15,19 +15,19 @@ setup:
     profile: raft-paper
     awaitLeader: false
     options:
-      # Nobody stands for election unless somebody says so.
+      # Election timers are effectively off, so elections start only on request.
       electionTimeoutMs: { min: 600000, max: 600000 }
       termStartNoOp: false
       clientSessions: false
   patience: 10m
-  # The paper's Figure 8 up to (c), made by hand as the scenario figure-8 makes it.
+  # Builds Figure 8 of the Raft paper up to (c), with the same steps as the figure-8 scenario.
   steps:
     - campaign: n1
     - wait: n1 is leader
     - put: { key: x, value: 1, node: n1, outcome: ok }
     - wait: entry 1 durable everywhere
 
-    # (a) n1 leads term 2; its entry reaches n2 alone.
+    # (a) n1 is the leader of term 2. Its entry reaches only n2.
     - kill: n1
     - restart: n1
     - wait: n1 is connected
@@ -38,7 +38,7 @@ setup:
     - put: { key: x, value: 2, node: n1, awaited: false }
     - wait: entry 2 durable on n1
     - wait: 1 message held on n2
-    # Heartbeats are held as well: everything that waits is let in until the entry is there.
+    # Heartbeats are held too, so release all held messages until the entry has arrived.
     - repeat:
         times: 3
         every: 200ms
@@ -46,9 +46,9 @@ setup:
           - release: { on: n2 }
     - wait: entry 2 durable on n2
 
-    # (b) n1 dies; n5 leads term 3 by the votes of n3 and n4, and appends another entry.
+    # (b) n1 crashes. n5 wins term 3 with the votes of n3 and n4, and appends a different entry.
     - kill: n1
-    # What it had sent is still under way.
+    # Messages that n1 sent are still in flight.
     - after: 200ms
       release: { on: n2, how: drop }
     - release: { on: n3, how: drop }
@@ -68,19 +68,19 @@ setup:
     - release: { on: n4, how: drop }
     - heal: door
 
-    # (c) n1 comes back and leads term 4; its old entry reaches n3: three of five have it.
+    # (c) n1 restarts and wins term 4. Its old entry reaches n3, so three of five nodes have it.
     - restart: n1
     - wait: n1 is up
     - hold: { on: [n1>n4, n1>n5], messages: AppendEntries }
       as: door
     - wait: n1 is connected
-    # The vote of term 3 is given already.
+    # The votes of term 3 have already been cast, so n1 needs two attempts.
     - campaign: n1
     - wait: term 3 reached on n1
     - campaign: n1
     - wait: n1 is leader
     - wait: entry 2 durable on n3
-    # A cut holds nothing, however long somebody thinks.
+    # Switch from a hold to a partition, so that messages do not pile up while the student thinks.
     - partition: { links: [n1>n4, n1>n5] }
     - release: { on: n4, how: drop }
     - heal: door

@@ -18,12 +18,12 @@ setup:
   workload: { clients: 4, perSecond: 20 }
   patience: 5m
   steps:
-    # On a busy machine it may lead before it is asked to.
+    # On a busy machine, n1 may already be the leader before this step.
     - { campaign: n1, refused: allowed }
     - wait: n1 is leader
     - wait: 5 operations acknowledged
 
-# In the end the link stays cut, so calm has to come from elsewhere.
+# There is no tool to heal the link at the end, so the student must stabilize the cluster another way.
 tools: [partition]
 offers:
   heal: { label: Undo a wrong cut, during: unseated, do: { heal: all } }
@@ -32,7 +32,8 @@ offers:
     during: loyal
     do:
       - options: { checkQuorum: true, preVote: true }
-      # n3 hears everybody, and would stay without these options, too.
+      # n3 can reach both other nodes, so it would stay leader even without these options. Transfer
+      # leadership back to n1.
       - wait: 5 operations acknowledged
       - { transfer: n1, refused: allowed }
 

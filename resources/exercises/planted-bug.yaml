@@ -9,7 +9,7 @@ goal: From a broken promise one goes back to the rule that was not obeyed.
 misconception: The node with the wrong result is the one with the bug.
 source: Help, Planted bugs
 
-# Each is brought out by its scenario, before anybody looks.
+# Each bug is triggered by its scenario before the student sees the cluster.
 bugs:
   - bug: vote-not-durable
     culprit: { node: n2, event: vote, where: { candidate: n1, term: 1 } }

@@ -15,7 +15,7 @@ setup:
     profile: workshop
     awaitLeader: false
     options:
-      # Nobody stands for election unless somebody says so, and no heartbeat comes between.
+      # Election timers and heartbeats are effectively off, so only the student causes messages.
       electionTimeoutMs: { min: 600000, max: 600000 }
       heartbeatMs: 300000
   patience: 10m

@@ -15,7 +15,7 @@ setup:
     profile: workshop
     awaitLeader: false
     options:
-      # Nobody stands for election unless somebody says so.
+      # Election timers are effectively off, so elections start only on request.
       electionTimeoutMs: { min: 600000, max: 600000 }
   patience: 10m
   steps:

@@ -15,14 +15,15 @@ setup:
     profile: raft-paper
     awaitLeader: false
     options:
-      # Nobody stands for election unless somebody says so.
+      # Election timers are effectively off, so elections start only on request.
       electionTimeoutMs: { min: 600000, max: 600000 }
       termStartNoOp: false
       clientSessions: false
   patience: 10m
-  # The logs of the paper's Figure 7, made by hand as the scenario figure-7 makes them; n2 to n7 are (a) to (f).
+  # Builds the logs of Figure 7 of the Raft paper, with the same steps as the figure-7 scenario. n2 to n7 are
+  # (a) to (f).
   steps:
-    # Term 1: three entries that everybody has.
+    # Term 1: three entries that reach every node.
     - campaign: n1
     - wait: n1 is leader
     - put: { key: a, value: 1, node: n1, outcome: ok }
@@ -30,7 +31,7 @@ setup:
     - put: { key: c, value: 1, node: n1, outcome: ok }
     - wait: entry 3 durable everywhere
 
-    # (f) leads terms 2 and 3, and nobody hears its appends.
+    # (f) is the leader of terms 2 and 3, but its entries reach no other node.
     - loss: { on: from n7, messages: AppendEntries, share: 100% }
       as: mute-f
     - campaign: n7
@@ -53,7 +54,7 @@ setup:
     - wait: entry 11 durable on n7
     - kill: n7
 
-    # (e) leads term 4. (b) hears of its first entry alone, and nobody of the last two.
+    # (e) is the leader of term 4. (b) receives only its first entry, and no node receives the last two.
     - campaign: n6
     - wait: n6 is leader
     - put: { key: d, value: 4, node: n6, outcome: ok }
@@ -73,7 +74,7 @@ setup:
     - wait: entry 7 durable on n6
     - kill: n6
 
-    # n1 leads term 5.
+    # n1 is the leader of term 5.
     - campaign: n1
     - wait: n1 is leader
     - put: { key: g, value: 5, node: n1, outcome: ok }
@@ -82,7 +83,7 @@ setup:
     - wait: entry 7 durable on n4
     - wait: entry 7 durable on n5
 
-    # (c) leads term 6: (a) lacks its third entry, and nobody has its fourth.
+    # (c) is the leader of term 6. (a) misses its third entry, and no node receives its fourth.
     - campaign: n4
     - wait: n4 is leader
     - put: { key: i, value: 6, node: n4, outcome: ok }
@@ -100,7 +101,7 @@ setup:
     - wait: entry 11 durable on n4
     - kill: n4
 
-    # (d) leads term 7, with the votes of (a), (b) and n1, and nobody has its entries.
+    # (d) wins term 7 with the votes of (a), (b) and n1. Its entries reach no other node.
     - loss: { on: from n5, messages: AppendEntries, share: 100% }
       as: mute-d
     - restart: n2
@@ -114,12 +115,13 @@ setup:
     - wait: entry 12 durable on n5
     - kill: n5
 
-    # The figure. What (d) had sent is lost before the doors are open again.
+    # The logs now match the figure. Wait until the messages from (d) have been dropped before healing the
+    # links.
     - after: 200ms
       heal: all
     - wait: 7 nodes are up
     - wait: everybody is connected
-    # n7 was away for long: the others' answers tell it the term.
+    # n7 was down for several terms. It learns the current term from the replies.
     - campaign: n7
     - wait: term 7 reached on n7
     - kill: n1
@@ -176,7 +178,7 @@ decoys:
   - name: n4 is elected at once
     unmet: [refused, elected]
     steps:
-      # The first request is for a term whose votes are given.
+      # The first attempt is for a term in which the votes have already been cast.
       - campaign: n4
       - after: 1s
         campaign: n4

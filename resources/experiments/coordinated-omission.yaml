@@ -10,7 +10,7 @@ scenario:
   cluster:
     nodes: 3
     profile: raft-paper
-    # Nobody stands for election before the leader is back.
+    # Long enough that no follower starts an election before the leader resumes.
     options: { electionTimeoutMs: { min: 2000, max: 3000 } }
   workload: <load>
   steps:

@@ -13,15 +13,16 @@ scenario:
     nodes: 5
     profile: raft-paper
     awaitLeader: false
-    # Patient timers until everything is prepared: nobody else stands meanwhile.
+    # Long timeouts during the setup, so that no other node starts an election.
     options: { electionTimeoutMs: { min: 2000, max: 4000 }, heartbeatMs: 100 }
   steps:
     - campaign: n1
-    # Whoever may stand has led and voted before: on processes the first time takes longer.
+    # Warm-up: every eligible node has been leader and has voted once, because real processes are slower the
+    # first time.
     - repeat: { times: 2, steps: [{ transfer: n2 }, { transfer: n3 }, { transfer: n1 }] }
     - put: { key: x, value: 1, node: n1, outcome: ok }
     - wait: everybody is caught up
-    # n4 and n5 miss an entry, and n1 never hears of it.
+    # n4 and n5 miss an entry, and n1 does not find out.
     - partition: { links: [n1>n4, n1>n5] }
       as: deaf
     - put: { key: x, value: 2, node: n1, outcome: ok }
@@ -29,13 +30,14 @@ scenario:
     - heal: deaf
     - delay: { on: all, by: { uniform: { min: 0ms, max: 4ms } }, messages: RequestVote }
     - delay: { on: all, by: { uniform: { min: 8ms, max: 12ms } }, messages: RequestVoteReply }
-    # Two to three heartbeats after the timers: on processes the shortest ones depose a leader sooner or later.
+    # Kill the leader two to three heartbeats after changing the timers. On real processes, the shortest
+    # timeouts would soon depose it anyway.
     - after: 500ms
       parallel:
         - - options: <range.timers>
         - - after: <range.crash>
             kill: n1
-    # In the simulation this is virtual time. Nearly all elections without randomness are given up here.
+    # Virtual time in the simulation. Almost all elections without a random timeout hit this limit.
     - wait: leader elected
       within: 20s
     - end: run
@@ -53,13 +55,14 @@ grid:
     25-50: { timers: { electionTimeoutMs: { min: 25, max: 50 }, heartbeatMs: 12.5 }, crash: 25ms to 37.5ms }
     12-24: { timers: { electionTimeoutMs: { min: 12, max: 24 }, heartbeatMs: 6 }, crash: 12ms to 18ms }
 
-# What takes time is injected; the disks' own comes on top, and with the shortest timeouts it is as long as these.
+# All delays are injected. Real disk latency would add to them and, with the shortest timeouts, is as long as
+# the timeout itself.
 disks: memory
-# On processes nobody can wait for it.
+# Too slow to run on real processes.
 onlySimulated: { range: [150-150] }
 trials: 1000
 measures: [election, detection, campaign, splitVotes, termsWithoutLeader]
 published: { curves: election-latency, by: range }
-# A request is under way for 2 ms in the middle, and the candidate's disk and the link take one more.
+# A request takes 2 ms on average, and the candidate's disk and the link add 1 ms.
 closedForm: { servers: 5, alive: 4, latencyMs: 3, timeoutMs: <range.timers.electionTimeoutMs> }
 rows: ranges

@@ -19,12 +19,13 @@ scenario:
       end: run
 
 grid:
-  # The window shows the first points at once: all protocols on five servers.
+  # Five nodes come first, because the window initially shows the first configurations: all protocols on five
+  # servers.
   nodes: [5, 3, 7, 9]
   protocol:
     raft: { runs: raft, lost: leader, options: {} }
     paxos: { runs: paxos, lost: leader, options: {} }
-    # Nobody leads: n1 takes the client's commands.
+    # Basic Paxos has no leader, so n1 handles the client's commands.
     basic-paxos: { runs: basic-paxos, lost: n1, options: {} }
     paxos, everybody learns: { runs: paxos, lost: leader, options: { learning: everybody } }
 

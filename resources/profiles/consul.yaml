@@ -16,7 +16,7 @@ shipped:
     preVote: true
     checkQuorum: true
     reads: lease
-    # Halves the lease against the shortest timeout: (1 - 1/3) / (1 + 1/3).
+    # Makes the lease half the minimum election timeout: (1 - 1/3) / (1 + 1/3).
     clockDriftBound: 0.33333
     maxEntriesPerMessage: 64
     maxInflightMessages: 2
