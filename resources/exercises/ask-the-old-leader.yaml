@@ -5,8 +5,8 @@ title: Ask the old leader
 group: Clients
 order: 100
 minutes: 10
-goal: A read needs proof that whoever answers still leads.
-misconception: The leader always knows the newest value; or reads need no consensus.
+goal: A read is up to date only if the node that answers it proves that it is still the leader.
+misconception: The leader always has the latest value, so reads need no consensus.
 source: Raft §8, dissertation §6.4
 
 setup:
@@ -21,26 +21,28 @@ setup:
 
 tools: [partition]
 offers:
-  heal: { label: Heal the cut, during: cut, do: { heal: all } }
+  heal: { label: Heal the partition, during: cut, do: { heal: all } }
   blue:
     label: Write colour = blue
     during: stale
     do: { put: { key: colour, value: blue, node: leader, awaited: false } }
   old:
-    label: Ask n1 what it holds
+    label: Read locally from n1
     during: stale
     do: { get: { key: colour, read: stale, node: n1, awaited: false } }
   sure:
-    { label: Ask through the log, during: current, do: { get: { key: colour, read: log, awaited: false } } }
+    { label: Read through the log, during: current, do: { get: { key: colour, read: log, awaited: false } } }
   proof:
-    label: Ask n1 by ReadIndex
+    label: Read from n1 with ReadIndex
     during: [silent, blue-at-last]
     do: { get: { key: colour, read: read-index, node: n1, only: true, awaited: false } }
-  mend: { label: Heal the cut, during: blue-at-last, do: { heal: all } }
+  mend: { label: Heal the partition, during: blue-at-last, do: { heal: all } }
 
 questions:
   - id: colour
-    ask: The colour is red. n1 leads and is cut off. The others elect a leader, and blue is written. What does n1 say it holds?
+    ask: >-
+      The colour is red. The leader, n1, is isolated. The other nodes elect a new leader, and a client writes
+      blue. What does a local read from n1 return?
     choices:
       - { say: red, when: old gives red, while: blue is acknowledged }
       - { say: blue, when: old gives blue }
@@ -48,48 +50,59 @@ questions:
 
 objectives:
   - id: cut
-    text: Select n1 and press “Isolate”. Wait until the others have a new leader.
+    text: Select n1 and click “Isolate”. Wait until the other nodes have elected a new leader.
     moments:
       - { did: { partition: n1 } }
       - { when: leader elected }
   - id: stale
-    text: Write blue. Then ask n1.
+    text: Write blue, then read from n1.
     moments:
       - { did: blue }
       - { when: blue is acknowledged }
       - { did: old }
       - { when: old gives red }
   - id: current
-    text: Leave n1 cut off, and ask through the log. The client looks for a node that can commit.
+    text: >-
+      Leave n1 isolated and read through the log. The client retries until it finds a node that can commit.
     moments:
       - { did: sure, while: two leaders }
       - { when: sure gives blue }
   - id: silent
     bonus: true
-    text: ReadIndex is a read for which the leader first proves that it still leads. Ask n1 in this way, while it is cut off.
+    text: >-
+      With ReadIndex, the leader confirms that it is still the leader before it answers. Read from n1 this way
+      while it is isolated.
     moments:
       - { did: proof }
       - { when: proof is open, for: 3s }
-    explain: n1 still believes that it leads, but it asked the others and nobody confirmed it. So it says nothing, which is better than red.
+    explain: >-
+      n1 still believes that it is the leader, but no other node confirms it. So n1 does not answer, which is
+      better than returning a stale value.
   - id: blue-at-last
     bonus: true
-    text: Now bring n1 to say blue.
+    text: Now make n1 return blue.
     moments:
       - { did: mend }
       - { when: n1 is follower }
       - { did: proof }
       - { when: proof gives blue }
-    explain: The first read was refused as soon as n1 heard of the newer term. As a follower it asks the new leader, and answers when it has all that was committed by then.
+    explain: >-
+      n1 rejected the first read as soon as it saw the newer term. As a follower, it asks the new leader for
+      the commit index and answers once it has applied the log up to that index.
 
 hints:
-  - Who knows of blue, and who cannot?
-  - What is written after the cut, n1 cannot hear.
-  - Click n1, then Isolate. Wait for the new star. Then press the buttons from left to right.
+  - Which nodes know about blue, and which node cannot?
+  - n1 receives nothing that is written after the partition starts.
+  - >-
+    Click n1, then Isolate. Wait until another node shows a star. Then click the lesson's buttons from left to
+    right.
 
 explain: |
-  n1 still took itself for the leader. Nobody had told it otherwise, and it answered with what it had: red. A read through the log has to be
-  committed by a majority, and no majority follows n1 any more. So whoever wants to be sure needs proof: an entry in the log, a round of
-  heartbeats (ReadIndex), or a lease that rests on clocks. No check fails here, because the first read asked for no proof.
+  n1 still believed that it was the leader, because no message about the new term had reached it. It answered
+  from its own state and returned red: a stale read. A read through the log must be committed by a majority,
+  and n1 no longer has one. A linearizable read therefore needs proof of leadership: a log entry, a round of
+  heartbeats (ReadIndex), or a lease, which depends on clocks. No check fails here, because the first read
+  explicitly allowed stale data.
 
 solution:
   - partition: { isolate: n1 }
@@ -101,7 +114,7 @@ solution:
     offer: old
   - after: 1s
     offer: sure
-  - { after: 3s, say: Only a majority knows what is true now }
+  - { after: 3s, say: Only the majority has the current value }
 
 further:
   - offer: proof
@@ -109,10 +122,10 @@ further:
     offer: mend
   - after: 2s
     offer: proof
-  - { after: 1s, say: n1 has asked who leads }
+  - { after: 1s, say: n1 has asked the new leader }
 
 decoys:
-  - name: Asked before blue was written
+  - name: Read before blue was written
     unmet: [stale, current]
     steps:
       - partition: { isolate: n1 }
@@ -122,8 +135,8 @@ decoys:
         offer: old
       - after: 1s
         offer: blue
-      - { after: 3s, say: Red was right at that time }
-  - name: Nobody is cut off
+      - { after: 3s, say: Red was the current value at that time }
+  - name: No node is isolated
     unmet: [cut, stale, current]
     steps:
       - offer: blue
@@ -131,4 +144,4 @@ decoys:
         offer: old
       - after: 1s
         offer: sure
-      - { after: 3s, say: n1 knows of blue }
+      - { after: 3s, say: n1 has received blue }

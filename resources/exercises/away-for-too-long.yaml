@@ -5,8 +5,8 @@ title: Away for too long
 group: Logs
 order: 110
 minutes: 8
-goal: Nobody waits for the slowest node, and a snapshot brings it back.
-misconception: The log is kept for ever; or a slow follower slows the writes.
+goal: The cluster does not wait for its slowest node. A snapshot helps that node catch up.
+misconception: The log is kept forever, or a slow follower slows down writes.
 source: Raft §7
 
 setup:
@@ -22,19 +22,21 @@ tools: [partition, heal]
 
 questions:
   - id: how
-    ask: A follower is cut off until hundreds of entries have been written. How does it catch up afterwards?
+    ask: A follower is isolated while hundreds of entries are written. How does it catch up afterwards?
     choices:
       - { say: Entry by entry, when: $away is caught up, for: 3s }
-      - { say: 'By a snapshot, and the entries behind it', when: snapshot installed on $away }
+      - { say: 'From a snapshot, plus the entries after it', when: snapshot installed on $away }
 
 objectives:
   - id: too-long
-    text: Select a follower and press “Isolate”. Wait until the leader has removed entries that the follower lacks.
+    text: >-
+      Select a follower and click “Isolate”. Wait until the leader has discarded entries that the follower is
+      missing.
     moments:
       - { did: { partition: follower }, as: $away }
       - { when: $away needs a snapshot }
   - id: brought-back
-    text: Its box says how far it is behind. Heal the cut, and it catches up in one leap.
+    text: The follower's box shows how far behind it is. Heal the partition, and it catches up in one step.
     moments:
       - { did: heal }
       - { when: snapshot installed on $away }
@@ -43,13 +45,15 @@ objectives:
 never: [leader elected]
 
 hints:
-  - Where does the leader's log begin? The inspector says it when you click the leader.
-  - Some fifteen seconds are enough.
-  - Click a follower, then Isolate. Count to fifteen, then press Heal all.
+  - Where does the leader's log begin? Click the leader and look in the inspector.
+  - About fifteen seconds is enough.
+  - Click a follower, then Isolate. Count to fifteen, then click Heal all.
 
 explain: |
-  Every hundred entries each node saves its state, a snapshot, and throws the entries away. The follower lacked entries that the leader no
-  longer had, so it was sent the snapshot instead. Meanwhile two of three went on writing and waited for nobody.
+  Every hundred entries, each node saves its state as a snapshot and discards the entries that the snapshot
+  covers. This is called log compaction. The follower needed entries that the leader no longer had, so the
+  leader sent the snapshot instead. Meanwhile the other two nodes formed a majority and kept committing
+  writes.
 
 solution:
   - let: { $slow: follower }
@@ -62,11 +66,11 @@ solution:
   - wait: $slow is caught up
 
 decoys:
-  - name: Back after three seconds
+  - name: Healed after three seconds
     unmet: [too-long, brought-back]
     steps:
       - partition: { isolate: follower }
         as: cut
       - after: 3s
         heal: cut
-      - { after: 8s, say: The entries were still there }
+      - { after: 8s, say: The leader still had the entries }

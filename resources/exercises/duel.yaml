@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../schemas/exercise.schema.json
 format: quorum-lab/exercise
 version: 1
-title: The duel
+title: Duelling proposers
 group: Ballots
 order: 130
 minutes: 8
-goal: Two proposers can outbid each other for ever, unless somebody waits.
-misconception: With all nodes up, Paxos always decides.
+goal: Two proposers can preempt each other forever unless one of them backs off.
+misconception: Paxos always reaches a decision when all nodes are up.
 source: Paxos Made Simple §2.4
 
 setup:
@@ -34,41 +34,48 @@ offers:
       - { put: { key: colour, value: red, node: n1, only: true, awaited: false } }
       - { put: { key: colour, value: green, node: n2, only: true, awaited: false } }
   # The backoff grows with each preemption, so by now the wait is many times this value.
-  wait: { label: Let the one who is outbid wait, during: settled, do: { options: { backOffMs: 400 } } }
+  wait: { label: Turn on random backoff, during: settled, do: { options: { backOffMs: 400 } } }
 
 questions:
   - id: both
-    ask: This cluster runs Paxos without a leader, over slow links. n1 and n2 propose a value for the same place in the log at the same time. What happens?
+    ask: >-
+      This cluster runs basic Paxos, which has no leader, over slow links. n1 and n2 propose values for the
+      same log slot at the same time. What happens?
     choices:
-      - { say: 'One of them wins at once, and the other comes after it', when: both is acknowledged }
-      - { say: They outbid each other again and again, when: ballot 501 reached }
+      - { say: 'One wins immediately, and the other takes the next slot', when: both is acknowledged }
+      - { say: They preempt each other again and again, when: ballot 501 reached }
 
 objectives:
   - id: duel
-    text: Let both write at the same time. Watch the ballots rise; 7.n1 is round 7 of n1.
+    text: >-
+      Start both writes at the same time and watch the ballots rise. Ballot 7.n1 is round 7, proposed by n1.
     moments:
       - { did: both }
       - { when: ballot 801 reached, while: both is open }
     misses:
       - {
           when: both is acknowledged,
-          say: 'One of them got through, so this duel is over. Press “Begin again”.',
+          say: 'One write succeeded, so this duel is over. Click “Restart exercise”.',
         }
   - id: settled
-    text: Give them a reason to wait.
+    text: End the duel by making the proposers back off.
     moments:
       - { did: wait }
       - { when: both is acknowledged }
 
 hints:
-  - Each node shows the highest ballot that it has heard of.
-  - Whoever is outbid tries again at once, with a higher ballot. Who never pauses never lets the other finish.
-  - 'Press “Write red at n1 and green at n2”, wait for some seconds, and press “Let the one who is outbid wait”.'
+  - Each node shows the highest ballot that it has seen.
+  - >-
+    A preempted proposer retries immediately with a higher ballot. If it never waits, the other proposer never
+    has time to finish.
+  - Click “Write red at n1 and green at n2”, wait a few seconds, then click “Turn on random backoff”.
 
 explain: |
-  A proposer needs two rounds, and the other one's higher ballot spoils the second. Both do that to each other, and nothing is ever chosen, though no node
-  dies and no message is lost. A random pause after a defeat is enough: one of them is alone for long enough. Raft's random timeouts do the same, and a
-  leader makes duels rare. Which value won stands in the row “chosen” below the cluster, in slot 1.
+  A proposer needs two phases, Prepare and Accept, and the other proposer's higher ballot makes the second
+  phase fail. Each does this to the other, so no value is chosen even though no node crashes and no message is
+  lost. This is a livelock. Random backoff fixes it: sooner or later one proposer runs alone for long enough
+  to finish. Raft's random election timeouts work the same way, and a stable leader makes duels rare. The
+  winning value appears in slot 1 of the “chosen” row below the cluster.
 
 solution:
   - offer: both
@@ -76,12 +83,12 @@ solution:
   - after: 1s
     offer: wait
   - wait: 2 operations acknowledged
-  - { after: 1s, say: One waits and the other finishes }
+  - { after: 1s, say: One proposer backs off and the other finishes }
 
 decoys:
-  - name: They wait from the beginning
+  - name: Backoff is on from the start
     unmet: [duel, settled]
     steps:
       - offer: wait
       - offer: both
-      - { after: 5s, say: Both are chosen soon }
+      - { after: 5s, say: Both values are chosen quickly }

@@ -1,12 +1,14 @@
 # yaml-language-server: $schema=../schemas/exercise.schema.json
 format: quorum-lab/exercise
 version: 1
-title: The leader that nobody follows
+title: A leader without a majority
 group: Partitions
 order: 40
 minutes: 10
-goal: Only the side with a majority commits. A leader without one goes on and achieves nothing.
-misconception: Two leaders at once mean two truths.
+goal: >-
+  Only the majority side of a partition can commit. A leader in the minority keeps running but makes no
+  progress.
+misconception: Two leaders at the same time cause split brain, with two conflicting histories.
 source: Raft §5.3, §5.4
 
 setup:
@@ -29,45 +31,53 @@ offers:
 
 questions:
   - id: fate
-    ask: n1 and one follower are cut off from the other three, and somebody writes through n1. What does the client hear?
+    ask: >-
+      The leader, n1, and one follower are partitioned from the other three nodes. A client sends a write to
+      n1. What response does it get?
     choices:
-      - { say: 'It is told: ok', when: doomed is acknowledged }
-      - { say: It is refused at once, when: doomed has failed }
-      - { say: Nothing while the cut lasts, when: doomed is open, for: 3s }
+      - { say: The write is acknowledged, when: doomed is acknowledged }
+      - { say: The write is rejected immediately, when: doomed has failed }
+      - { say: No response while the partition lasts, when: doomed is open, for: 3s }
 
 objectives:
   - id: two-leaders
-    text: Drag a follower onto n1. That parts the two from the other three. Wait until two nodes lead.
+    text: >-
+      Drag a follower onto n1 to partition these two from the other three. Wait until there are two leaders.
     moments: [{ did: partition }, { when: two leaders, for: 2s }]
     misses:
-      - { when: n1 is follower, say: 'n1 heard of the new leader: the cut was healed too early.' }
+      - {
+          when: n1 is follower,
+          say: 'n1 has learned about the new leader, because the partition was healed too early.',
+        }
   - id: no-answer
-    text: Write through n1, and watch the others go on without it.
+    text: Send a write to n1, and watch the majority continue without it.
     moments:
       - { did: doomed, while: two leaders }
       - { when: 20 operations acknowledged, while: doomed is open }
     misses:
       - {
           when: n1 is follower,
-          say: 'n1 has heard of the new leader: the cut was healed too early. Begin again.',
+          say: 'n1 has learned about the new leader, because the partition was healed too early. Restart the exercise.',
         }
   - id: given-up
-    text: Heal the cut. n1 gives up what it could not commit.
+    text: Heal the partition. n1 discards the entries that it could not commit.
     moments: [{ did: heal }, { when: n1 truncates, within: 20s }, { when: everybody is caught up }]
 
 hints:
-  - How many nodes does n1 still reach, itself included? How many does it need?
-  - n1 and one follower on one side, three nodes on the other. Then use the button “Write colour = red at n1”.
-  - Drag n1 onto n2. Wait for the second star, press the button, count to three, press Heal all.
+  - How many nodes can n1 still reach, including itself? How many does it need?
+  - Put n1 and one follower on one side and three nodes on the other. Then click “Write colour = red at n1”.
+  - Drag n1 onto n2. Wait for the second star, click the write button, count to three, then click Heal all.
 
 explain: |
-  While the cut lasted n1 did not learn that it was replaced. It took the write into its log, and two of five disks are no majority, so it could not commit it. Once
-  the cut was healed it heard of the newer term, stepped down, and replaced that entry by the new leader's. Two leaders, but only one that could decide.
+  During the partition, n1 did not learn that it had been replaced. It appended the write to its log, but two
+  of five nodes are not a majority, so it could not commit the entry. When the partition healed, n1 saw the
+  newer term, stepped down, and overwrote the entry with the new leader's. There were two leaders but no split
+  brain, because only one of them could commit.
 
 solution:
   - { say: Two nodes on one side and three on the other }
   - { partition: { groups: [[n1, n2], [n3, n4, n5]] }, as: cut }
-  - { say: Now n1 is asked to write, when: leader elected }
+  - { say: A client sends a write to n1, when: leader elected }
   - { after: 3s, offer: doomed }
   - { after: 6s, heal: cut }
   - wait: everybody is caught up

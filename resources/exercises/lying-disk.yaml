@@ -5,8 +5,8 @@ title: The disk that lies
 group: Disks
 order: 125
 minutes: 12
-goal: What a node promises must be on its disk before.
-misconception: With several copies nobody needs to wait for a disk.
+goal: A node must fsync data to disk before it acknowledges the data.
+misconception: With several replicas, there is no need to wait for the disk.
 source: Raft Figure 2, dissertation §11.7.3
 
 # The simulation does not model disks that ignore fsync.
@@ -18,11 +18,11 @@ setup:
 tools: [restart, kill]
 offers:
   write-on: { label: Write lamp = on, during: kept, do: { put: { key: lamp, value: 'on', awaited: false } } }
-  lie: { label: Let all three disks lie, during: lost, do: { lyingDisk: all } }
+  lie: { label: Make all three disks lie, during: lost, do: { lyingDisk: all } }
   write-off:
     { label: Write lamp = off, during: lost, do: { put: { key: lamp, value: 'off', awaited: false } } }
   power:
-    label: Cut the power everywhere, and switch it on
+    label: Power off all nodes, then restart them
     do:
       # Each node loses power right after its next disk write.
       - powerLoss: { node: all, kept: 0 }
@@ -31,7 +31,7 @@ offers:
       - restart: killed
   # Restores a known state, whatever the student tried before: lamp = on is stored on every disk.
   two-lie:
-    label: Lamp on; then only n1 and n2 lie
+    label: Reset lamp = on; only n1 and n2 lie
     during: one-honest
     do:
       - heal: all
@@ -41,18 +41,20 @@ offers:
       - lyingDisk: n2
   write-red:
     { label: Write lamp = red, during: one-honest, do: { put: { key: lamp, value: red, awaited: false } } }
-  ask: { label: Ask for lamp, do: { get: { key: lamp, awaited: false } } }
+  ask: { label: Read lamp, do: { get: { key: lamp, awaited: false } } }
 
 questions:
   - id: lost
-    ask: Three disks say that a write is safe, so the client is told ok. In truth it is still in their memory, and all lose power at once. Is it lost?
+    ask: >-
+      Three disks report that a write is durable, so the client gets an acknowledgement. In fact the data is
+      still in their caches, and all three lose power at once. Is the write lost?
     choices:
       - { say: 'Yes', when: ask gives on, while: write-off is acknowledged }
       - { say: 'No, there are three copies', when: ask gives off }
 
 objectives:
   - id: kept
-    text: Write lamp = on, cut the power everywhere, and ask for lamp. It is still on.
+    text: Write lamp = on, power off all nodes, then read lamp. It is still on.
     moments:
       - { did: write-on }
       - { when: write-on is acknowledged }
@@ -62,7 +64,9 @@ objectives:
       - { did: ask }
       - { when: ask gives on }
   - id: lost
-    text: Let all three disks say “synced” when they are not. Write lamp = off, cut the power again, and ask for lamp.
+    text: >-
+      Make all three disks lie, so that fsync returns before the data is durable. Write lamp = off, power off
+      all nodes again, then read lamp.
     moments:
       - { did: lie }
       - { did: write-off }
@@ -74,7 +78,8 @@ objectives:
       - { when: ask gives on }
   - id: one-honest
     bonus: true
-    text: Only n1 and n2 lie, and n3 is honest. Lose a write all the same.
+    text: >-
+      Now only the disks of n1 and n2 lie, and the disk of n3 is honest. Find a way to lose a write anyway.
     moments:
       - { did: two-lie }
       - { did: { kill: n3 } }
@@ -85,18 +90,21 @@ objectives:
       - { when: a leader }
       - { did: ask }
       - { when: ask gives on }
-    explain: An honest disk keeps only what it was given. n3 was away, the two liars were a majority, and so the client was told ok with no copy on any disk.
+    explain: >-
+      An honest disk can keep only the data that it receives. n3 was down, and the two nodes with lying disks
+      formed a majority. The write was acknowledged although no disk had a durable copy.
 
 hints:
-  - What does “synced” mean to a disk that lies?
-  - One disk that tells the truth would be enough to keep the write.
-  - Press the buttons from left to right, and wait after each until a node has the star.
+  - What does a successful fsync mean if the disk lies?
+  - A single honest disk would be enough to keep the write.
+  - Click the lesson's buttons from left to right. After each one, wait until a node shows the leader's star.
 
 explain: |
-  You wrote “off”, and were told “on”: the write is lost.
-  Each node had said that the write is on its disk, so the client was told ok. It was in the memory of the disks alone, and the power took all three copies at
-  once. Copies help when machines fail one by one. That is why a node waits for its disk before it promises anything. The findings, which the
-  line at the bottom counts, are the promises that were broken.
+  You wrote “off” and read back “on”, so the write was lost. Each node had reported that the write was on its
+  disk, so the client got an acknowledgement. But the data was only in the disk caches, and the power failure
+  destroyed all three copies at once. Replication protects against machines that fail one at a time. To
+  survive a shared failure, each node must wait for fsync before it acknowledges anything. The status bar
+  counts the findings: the guarantees that were violated.
 
 solution:
   - offer: write-on
@@ -124,7 +132,7 @@ further:
     offer: power
   - wait: leader elected
   - offer: ask
-  - { after: 1s, say: Red is on no disk }
+  - { after: 1s, say: Red was never durable on any disk }
 
 decoys:
   - name: The disks are honest

@@ -5,8 +5,8 @@ title: The machine that forgot
 group: Disks
 order: 122
 minutes: 10
-goal: A member of the cluster is its disk, not its name.
-misconception: A new machine under the old name is the old member.
+goal: A cluster member is identified by the data on its disk, not by its name.
+misconception: A new machine with the old name can simply take the old member's place.
 source: Raft dissertation §4.1, §11.7.2
 
 # The simulation does not model the loss of a disk.
@@ -25,38 +25,40 @@ tools: [restart, replace, promote, heal]
 
 questions:
   - id: what
-    ask: n3 was replaced by a new machine with an empty disk and the old name. What happens when it is started?
+    ask: >-
+      n3 was replaced by a new machine with the same name and an empty disk. What happens when you start it?
     choices:
-      - { say: It takes part as before, when: n3 is caught up, while: n3 is up }
-      - { say: It fetches the log and takes part by itself, when: snapshot installed on n3 }
-      - { say: It is not let in, when: n3 refuses to start }
+      - { say: It rejoins as if nothing had happened, when: n3 is caught up, while: n3 is up }
+      - { say: It downloads the log and rejoins automatically, when: snapshot installed on n3 }
+      - { say: It is not allowed to join, when: n3 refuses to start }
 
 objectives:
   - id: refused
-    text: Start n3 again, and read why it does not come up.
+    text: Restart n3, and read why it refuses to start.
     moments:
       - { did: { restart: n3 } }
       - { when: n3 refuses to start }
   - id: back
-    text: Tell the cluster that the disk is another one, so that n3 comes back as a learner.
+    text: Tell the cluster that the disk was replaced, so that n3 rejoins as a learner.
     moments:
       - { did: { replace: n3 } }
       - { when: n3 is caught up }
   - id: votes
-    text: Make it a voter.
+    text: Promote n3 to a voter.
     moments:
       - { did: { promote: n3 } }
       - { when: configuration committed }
 
 hints:
-  - Read the sentence that n3 says when it is started.
-  - It has to begin as a learner, on a disk of its own.
-  - Click n3 and press Restart. Then press Replace the disk, wait until its bar is full, and press Promote.
+  - Read the error that n3 reports when it starts.
+  - A node with a new disk must join as a learner.
+  - Click n3, then Restart. Next, click Replace disk, wait until the node's bar is full, and click Promote.
 
 explain: |
-  n3 may have voted, and may have acknowledged writes, and a new disk knows nothing of either. If it took part under the old name, it could vote twice in one
-  term, and a majority could be without a committed write. So somebody has to let it in again: as a learner, which gets the log
-  before it is made a voter.
+  The old n3 may have cast votes and acknowledged writes, and the new disk has no record of either. If the new
+  machine simply rejoined under the old name, it could vote twice in one term, and a majority could form that
+  lacks a committed write. So an operator must add it again as a learner, which copies the log before it is
+  promoted to a voter.
 
 solution:
   - restart: n3
@@ -64,12 +66,12 @@ solution:
   - replace: n3
   - wait: n3 is caught up
   - promote: n3
-  - { after: 1s, say: n3 votes again }
+  - { after: 1s, say: n3 is a voter again }
 
 decoys:
-  - name: Only started again
+  - name: n3 is only restarted
     unmet: [back, votes]
     steps:
       - restart: n3
         refused: expected
-      - { after: 5s, say: It stays down }
+      - { after: 5s, say: n3 stays down }

@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../schemas/exercise.schema.json
 format: quorum-lab/exercise
 version: 1
-title: On three of five, and gone
+title: Stored on a majority, and still lost
 group: Logs
 order: 60
 minutes: 10
-goal: A leader commits an old entry only together with one of its own term.
-misconception: Stored on a majority is the same as committed.
+goal: A leader commits an entry from an earlier term only by committing an entry from its own term.
+misconception: An entry that is stored on a majority is committed.
 source: Raft §5.4.2, Figure 8
 
 setup:
@@ -92,14 +92,18 @@ offers:
 
 questions:
   - id: safe
-    ask: n1 leads term 4. Entry 2, of term 2, is on the disks of n1, n2 and n3. Three of five have it. Can it still be lost?
+    ask: >-
+      n1 is the leader of term 4. Entry 2, from term 2, is on the disks of n1, n2 and n3: three of five nodes.
+      Can it still be lost?
     choices:
-      - { say: 'No, since a majority has it', when: write is acknowledged, while: n1 is leader }
-      - { say: 'Yes, as long as nothing of term 4 is committed', when: n2 truncates }
+      - { say: 'No, because a majority has it', when: write is acknowledged, while: n1 is leader }
+      - { say: 'Yes, until an entry from term 4 is committed', when: n2 truncates }
 
 objectives:
   - id: replaced
-    text: Kill n1, start n5 again, and let it stand until it leads. Its log takes the place of the others'.
+    text: >-
+      Kill n1, restart n5, and make n5 start elections until it wins. Its log then overwrites the logs of the
+      other nodes.
     moments:
       - { did: { kill: n1 } }
       - { did: { restart: n5 } }
@@ -109,28 +113,33 @@ objectives:
     misses:
       - {
           when: n5 is candidate,
-          say: 'The others have voted in this term already. Press “Time out” on n5 once more.',
+          say: The other nodes have already voted in this term. Click “Time out” on n5 once more.,
         }
       - {
           when: n5 truncates,
-          say: 'n5 has given up its own entry, because another node led first. Begin again.',
+          say: 'n5 lost its own entry, because another node became the leader first. Restart the exercise.',
         }
   - id: gone
-    text: Write through the new leader, and see the logs of all living nodes become one.
+    text: Send a write to the new leader, and watch the logs of all running nodes converge.
     moments:
       - { did: write }
       - { when: write is acknowledged }
       - { when: everybody is caught up }
 
 hints:
-  - Which entry does n5 have in the second place, and of which term is it?
-  - n5 needs the votes of n2, n3 and n4. Their last entry is of term 2, and that of n5 is of term 3.
-  - 'Click n1, then Kill. Click n5, then Restart. Press Time out twice: in the first term the others have voted already.'
+  - Which entry does n5 have at index 2, and which term is it from?
+  - >-
+    n5 needs the votes of n2, n3 and n4. Their last entries are from term 2 or earlier, and the last entry of
+    n5 is from term 3.
+  - >-
+    Click n1, then Kill. Click n5, then Restart. Click Time out twice, because the other nodes have already
+    voted in the first term that n5 tries.
 
 explain: |
-  Entry 2 stood on three of five disks, and still n5 could be elected, because its own last entry was of a newer term. So it replaced the entry. That
-  is why a leader never counts disks for an entry of an old term. It commits one of its own term, and with it everything before. Nobody could have
-  replaced that one: n5 would have been refused.
+  Entry 2 was stored on three of five disks. Even so, n5 could be elected, because its last entry was from a
+  newer term, and it then overwrote entry 2. That is why a leader never commits an entry from an earlier term
+  by counting replicas. Instead it commits an entry from its own term, which also commits all earlier entries.
+  After that, n5 could not have won an election.
 
 solution:
   - kill: n1
@@ -143,10 +152,10 @@ solution:
   - after: 1s
     offer: write
   - wait: everybody is caught up
-  - { after: 1s, say: Entry 2 is another one now }
+  - { after: 1s, say: Entry 2 has been overwritten }
 
 decoys:
-  - name: n2 leads first, and n5 after it
+  - name: n2 is elected before n5
     unmet: [replaced, gone]
     steps:
       - kill: n1
@@ -165,7 +174,7 @@ decoys:
       - after: 1s
         offer: write
       - { after: 2s, say: Entry 2 is still there }
-  - name: n2 leads instead
+  - name: n2 is elected instead
     unmet: [replaced, gone]
     steps:
       - kill: n1

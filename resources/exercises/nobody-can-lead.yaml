@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../schemas/exercise.schema.json
 format: quorum-lab/exercise
 version: 1
-title: Everybody is well, and nobody can lead
+title: One broken link disrupts the cluster
 group: Partitions
 order: 90
 minutes: 10
-goal: Half a broken network unseats leaders, unless followers are loyal.
-misconception: With all nodes up and a majority connected, Raft is stable.
+goal: A partial partition keeps deposing leaders unless followers ignore disruptive candidates.
+misconception: Raft is stable as long as all nodes are up and a majority is connected.
 source: Raft dissertation §4.2.3, §6.2
 
 setup:
@@ -26,9 +26,9 @@ setup:
 # There is no tool to heal the link at the end, so the student must stabilize the cluster another way.
 tools: [partition]
 offers:
-  heal: { label: Undo a wrong cut, during: unseated, do: { heal: all } }
+  heal: { label: Undo the partition, during: unseated, do: { heal: all } }
   loyal:
-    label: Switch CheckQuorum and PreVote on
+    label: Turn on CheckQuorum and PreVote
     during: loyal
     do:
       - options: { checkQuorum: true, preVote: true }
@@ -39,33 +39,43 @@ offers:
 
 questions:
   - id: link
-    ask: Only the link between n1 and n2 breaks. n3 hears both of them. What happens?
+    ask: Only the link between the leader, n1, and n2 fails. n3 can still reach both. What happens?
     choices:
-      - { say: 'Nothing: n3 connects them', when: 2000 operations acknowledged, while: n1 is leader }
-      - { say: n1 loses its office, when: n1 is follower, while: 3 nodes are up }
-      - { say: The writes stop for good, when: nobody is answered, for: 60s }
+      - { say: 'Nothing, because n3 connects them', when: 2000 operations acknowledged, while: n1 is leader }
+      - { say: n1 loses its leadership, when: n1 is follower, while: 3 nodes are up }
+      - { say: Writes stop permanently, when: nobody is answered, for: 60s }
 
 objectives:
   - id: unseated
-    text: Click the link between n1 and n2, press “Both ways” and “Cut”, and confirm with “Cut”. Wait until n1 loses its office.
+    text: >-
+      Click the link between n1 and n2, click “Both ways” and “Cut”, and confirm with “Cut”. Wait until n1
+      steps down.
     moments:
       - { did: { partition: n1 } }
       - { when: n1 is follower, while: 3 nodes are up, within: 20s }
   - id: loyal
-    text: Switch CheckQuorum and PreVote on; if n3 leads, it hands back to n1. The link is still cut, and now the leader stays.
+    text: >-
+      Turn on CheckQuorum and PreVote. If n3 is the leader, it transfers leadership back to n1. The link is
+      still down, but now the leader is stable.
     moments:
       - { did: loyal }
       - { none: leader elected, for: 10s }
 
 hints:
-  - Whom does n2 hear?
-  - n2 cannot know that n1 lives. n3 hears both, and votes for whoever has the newer term.
-  - 'Press Partition…, choose Bridge and n3, and press Partition. When n1 has lost its office, press “Switch CheckQuorum and PreVote on”.'
+  - Which nodes can n2 hear from?
+  - >-
+    n2 gets no heartbeats, so it cannot know that n1 is alive. n3 hears from both and follows the node with
+    the higher term.
+  - >-
+    Click Partition…, choose Bridge and n3, and click Partition. When n1 has stepped down, click “Turn on
+    CheckQuorum and PreVote”.
 
 explain: |
-  n2 heard nothing from n1 and stood for election. n3 heard the leader well, and still it had to enter the new term; from n3 the leader heard of that term
-  and stepped down. If n3 is elected next, all is calm, because it hears everybody. If n1 or n2 is, the other one unseats it again. In this way
-  Cloudflare lost a cluster for hours on 2 November 2020. With CheckQuorum and PreVote a node that hears a leader votes for nobody else.
+  n2 received no heartbeats from n1 and started an election. n3 could still reach the leader, but it had to
+  move to the higher term. The leader learned of that term from n3 and stepped down. If n3 wins the next
+  election, the cluster is stable, because n3 can reach both other nodes. If n1 or n2 wins, the other one
+  deposes it again. This is how Cloudflare lost a cluster for hours on 2 November 2020. With CheckQuorum and
+  PreVote, a node that is receiving heartbeats from a leader does not vote for another node.
 
 solution:
   - partition: { links: [n1>n2, n2>n1] }
@@ -73,20 +83,20 @@ solution:
   - wait: n1 is follower
   - after: 2s
     offer: loyal
-  - { after: 30s, say: The leader stays }
+  - { after: 30s, say: The leader is stable }
 
 decoys:
-  - name: n1 is cut off from both
+  - name: n1 is isolated from both other nodes
     unmet: [unseated, loyal]
     steps:
       - partition: { isolate: n1 }
         as: cut
-      - { after: 25s, say: n1 hears of no new term }
-  - name: Switched on before anything was cut
+      - { after: 25s, say: n1 never sees a new term }
+  - name: The options are turned on before the link fails
     unmet: [unseated, loyal]
     steps:
       - offer: loyal
       - after: 2s
         partition: { links: [n1>n2, n2>n1] }
         as: cut
-      - { after: 20s, say: n1 leads all the time }
+      - { after: 20s, say: n1 remains the leader throughout }

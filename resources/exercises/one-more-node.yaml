@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../schemas/exercise.schema.json
 format: quorum-lab/exercise
 version: 1
-title: One more node, no more safety
+title: Four nodes are no safer than three
 group: Membership
 order: 120
 minutes: 10
-goal: A fourth voter lets no more nodes die than three did.
-misconception: The more nodes, the more may fail.
+goal: A cluster of four voters tolerates no more failures than a cluster of three.
+misconception: Every additional node lets the cluster tolerate more failures.
 source: Raft §6, dissertation §4
 
 setup:
@@ -18,7 +18,9 @@ tools: [add, promote, kill, restart]
 
 questions:
   - id: deaths
-    ask: A cluster of three goes on with one dead node. It gets a fourth voter. With how many dead nodes do the writes stop now?
+    ask: >-
+      A three-node cluster keeps working with one node down. You add a fourth voter. How many nodes must be
+      down before writes stop?
     choices:
       - { say: One, when: nobody is answered, while: 1 node is down, for: 12s }
       - { say: Two, when: nobody is answered, while: 2 nodes are down, for: 5s }
@@ -26,34 +28,35 @@ questions:
 
 objectives:
   - id: grown
-    text: Add a node, wait until it has caught up, and make it a voter.
+    text: Add a node, wait until it has caught up, and promote it to a voter.
     moments:
       - { did: add }
       - { when: n4 is caught up }
       - { did: promote }
       - { when: configuration committed }
   - id: stopped
-    text: Kill two of the four, one after the other, and wait. Nobody is answered any more.
+    text: Kill two of the four nodes, one after the other, and wait. Clients no longer get responses.
     moments:
       - { did: kill }
       - { did: kill }
       - { when: 2 nodes are down }
       - { when: nobody is answered, while: 2 nodes are down, for: 6s }
   - id: again
-    text: Start one of them again.
+    text: Restart one of the two nodes.
     moments:
       - { did: restart }
       - { when: 1 node is down }
       - { when: 20 operations acknowledged, while: 1 node is down }
 
 hints:
-  - How many votes does a majority of four need?
-  - A new node begins as a learner, without a vote. Promote it when its bar is full.
-  - 'Press Add a node. Click n4, then Promote. Kill two nodes, wait ten seconds, and restart one of them.'
+  - How many nodes make a majority of four?
+  - A new node starts as a learner, which has no vote. Promote it when its bar is full.
+  - Click Add node. Click n4, then Promote. Kill two nodes, wait ten seconds, and restart one of them.
 
 explain: |
-  A majority of three is two, and of four it is three. So both stop with the second dead node, and among four that is more likely to happen. That is
-  why clusters have three, five or seven voters. The new node began without a vote: until it had the log, it could only have held the others up.
+  A majority of three is two, and a majority of four is three. Both clusters therefore stop when a second node
+  fails, and that is more likely with four nodes. This is why clusters have three, five or seven voters. The
+  new node started as a learner because, as a voter without the log, it could only have delayed commits.
 
 solution:
   - add: { node: n4, as: learner }
@@ -74,4 +77,4 @@ decoys:
       - add: { node: n4, as: learner }
       - wait: n4 is caught up
       - kill: n3
-      - { after: 10s, say: Two of three voters go on }
+      - { after: 10s, say: Two of three voters keep working }

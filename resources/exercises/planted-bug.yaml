@@ -5,83 +5,91 @@ title: Find the planted bug
 group: Bugs
 order: 140
 minutes: 15
-goal: From a broken promise one goes back to the rule that was not obeyed.
-misconception: The node with the wrong result is the one with the bug.
+goal: Trace a violated guarantee back to the Raft rule that a node broke.
+misconception: The node that shows the wrong result is the one with the bug.
 source: Help, Planted bugs
 
 # Each bug is triggered by its scenario before the student sees the cluster.
 bugs:
   - bug: vote-not-durable
     culprit: { node: n2, event: vote, where: { candidate: n1, term: 1 } }
-    hint: Look at n2 when it hears RequestVote for the first time, and at what leaves it before its disk is done.
+    hint: Look at n2 when it first receives RequestVote. What does it send before its disk write completes?
     explain: >-
-      n2 answered before its vote was on disk. The power cut took the vote, so n2 voted again in the same term, and two nodes led it. Raft
-      libraries had this bug.
+      n2 replied before its vote was on disk. The power failure erased the vote, so n2 voted again in the same
+      term, and that term had two leaders. Real Raft libraries have had this bug.
   - bug: step-down-clears-vote
     culprit: { node: n2, event: vote, where: { candidate: n1, term: 1 } }
-    hint: Look at n2 when the old request of n1 reaches it. For whom had it voted in that term?
+    hint: Look at n2 when the old request from n1 arrives. Which node had it already voted for in that term?
     explain: >-
-      n2 had voted for itself in term 1. It forgot that when it became a follower, and voted a second time in the same term. CCF, a framework of Microsoft's, had this bug.
+      n2 had voted for itself in term 1. It forgot that vote when it became a follower, and voted a second
+      time in the same term. Microsoft's CCF framework had this bug.
   - bug: ack-before-durable
     culprit: { node: n2, event: append, where: { first: 1, last: 1, term: 1 } }
-    hint: Look at n2 when it appends entry 1, and at what leaves it before its disk is done.
+    hint: Look at n2 when it appends entry 1. What does it send before its disk write completes?
     explain: >-
-      n2 said that it has the entry before its disk had it, and lost it in a power cut before you came. n1 had counted on it and told the
-      client ok. The store etcd did so in clusters of one member.
+      n2 acknowledged the entry before it was on disk, and lost it in a power failure before the exercise
+      began. n1 had counted that acknowledgement and reported success to the client. etcd had this bug in
+      single-member clusters.
   - bug: append-truncates-match
     culprit: { node: n2, event: truncate }
     hint: Look at the log of n2 when an old AppendEntries arrives a second time.
     explain: >-
-      The old message agreed with the log of n2, and still n2 threw away what stood behind it, which it had acknowledged already. Libraries
-      of Raft had this bug.
+      The old message matched the log of n2, but n2 still discarded the later entries, which it had already
+      acknowledged. Real Raft libraries have had this bug.
   - bug: commit-old-term
     culprit: { node: n1, event: commit, where: { to: 1 } }
-    hint: Look at what n1 commits in term 3, and of which term that entry is.
+    hint: Look at the entry that n1 commits in term 3. Which term is that entry from?
     explain: >-
-      n1 committed an entry of term 1 because two of three had it. n3, whose last entry is of term 2, could still be elected and replace it.
-      This is Figure 8 of the paper, and several libraries had the bug.
+      n1 committed an entry from term 1 because two of three nodes had it. n3, whose last entry is from term
+      2, could still be elected and overwrite it. This is Figure 8 of the Raft paper, and several libraries
+      have had the bug.
   - bug: snapshot-drops-log
     culprit: { node: n2, event: snapshot, where: { stage: saved } }
     hint: Look at the log of n2 before and after it saves its snapshot.
     explain: >-
-      The snapshot of n2 held entry 1, and n2 gave up entry 2 as well, which it had acknowledged. n1 had counted on it. Camunda had this bug.
+      The snapshot of n2 covered only entry 1, but n2 also discarded entry 2, which it had acknowledged. n1
+      had counted that acknowledgement. Camunda had this bug.
 
 questions:
   - id: rule
     after: event
-    ask: Which sentence does this Raft not obey?
+    ask: Which rule does this Raft implementation break?
     choices:
-      - { say: A vote is on disk before it is given, when: the bug is vote-not-durable }
+      - { say: A vote is on disk before it is sent, when: the bug is vote-not-durable }
       - { say: A candidate that becomes a follower keeps its vote, when: the bug is step-down-clears-vote }
       - { say: An entry is on disk before it is acknowledged, when: the bug is ack-before-durable }
       - {
-          say: Only entries that contradict the leader's are removed,
+          say: Only entries that conflict with the leader's log are removed,
           when: the bug is append-truncates-match,
         }
       - {
-          say: A leader commits an entry of an earlier term only together with one of its own term,
+          say: A leader commits an entry from an earlier term only together with one from its own term,
           when: the bug is commit-old-term,
         }
-      - { say: A snapshot replaces only what is applied, when: the bug is snapshot-drops-log }
+      - { say: A snapshot replaces only entries that have been applied, when: the bug is snapshot-drops-log }
 
 objectives:
   - id: event
     text: >-
-      This cluster has broken a promise, because its nodes lack one rule of Raft. Checks (the shield at the left) names what came of it and leads to
-      events. Select the first event that should not have been, and press “This is it”.
+      This cluster has violated a guarantee, because its nodes ignore one Raft rule. The Checks view (the
+      shield icon on the left) shows the consequences and links to the events. Select the first event that
+      breaks a Raft rule, then click “Submit”.
     moments:
       - did: point
   - id: rule
-    text: Say which rule they lack.
+    text: Choose the rule that the nodes ignore.
     moments:
       - did: answer
 
 hints:
-  - Open Checks. What was promised, and which two events contradict each other?
-  - Go back on the Timeline to the earlier one. What did its node know then, and what was on its disk?
+  - Open Checks. Which guarantee was violated, and which two events contradict each other?
+  - >-
+    In the Timeline, go back to the earlier event. What did its node know at that time, and what was on its
+    disk?
 
 explain: >-
-  What a check finds is what came of a mistake. The mistake itself was made earlier, often by another node that followed all other rules.
+  A check finds the consequence of a bug. The bug itself occurred earlier, often on another node that followed
+  all the other rules.
 
 solution:
   - point: right

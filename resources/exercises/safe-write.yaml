@@ -5,8 +5,8 @@ title: When is a write safe?
 group: Logs
 order: 30
 minutes: 8
-goal: A leader commits its new entry once a majority has it on disk.
-misconception: The leader has it, so it is written; or every follower must have it.
+goal: A leader commits a new entry once a majority has it on disk.
+misconception: A write is safe once the leader has it, or only once every follower has it.
 source: Raft §5.3, Figure 2
 
 setup:
@@ -33,48 +33,52 @@ offers:
 
 questions:
   - id: who
-    ask: n1 leads, and what it sends is held back for you. It writes. Who must have the entry on disk before the client hears ok?
+    ask: >-
+      n1 is the leader, and its messages are held until you deliver them. A client sends a write. Which nodes
+      must have the entry on disk before the write is acknowledged?
     choices:
       - { say: All three, when: write is acknowledged, while: entry 2 durable everywhere }
       - {
-          say: n1 and one more,
+          say: n1 and one other node,
           when: write is acknowledged,
           while: entry 2 durable on n2 or entry 2 durable on n3,
         }
-      - { say: n1 alone, when: write is acknowledged }
+      - { say: Only n1, when: write is acknowledged }
 
 objectives:
   - id: not-yet
-    text: Press “Write lamp = on”. n1 has the entry on disk, and the client waits all the same.
+    text: Click “Write lamp = on”. n1 has the entry on disk, but the client is still waiting.
     moments:
       - { did: write }
       - { when: entry 2 durable on n1 }
       - { when: write is open, for: 3s }
   - id: safe
-    text: Deliver one of the messages that are held.
+    text: Deliver one of the held messages.
     moments:
       - { did: release }
       - { when: write is acknowledged, while: 1 message held, within: 5s }
     misses:
       - {
           when: everybody is caught up,
-          say: 'Both others have it already. Write once more, and deliver one message alone.',
+          say: 'Both followers already have the entry. Write again, and deliver only one message.',
         }
 
 hints:
-  - What waits before n2 and before n3?
-  - Let one of them hear of the entry, not both.
-  - Under “Held messages” press Deliver in the first row.
+  - Which messages are waiting for n2 and n3?
+  - Let the entry reach one follower, but not both.
+  - Under “Held messages”, click Deliver in the first row.
 
 explain: |
-  n1 had the entry on disk at once and said nothing: should it die now, the others would know nothing of it. With one more disk two of three have
-  the entry. Whoever is elected next needs two votes, and one of them comes from a node that has it. So the third one need not be waited for.
+  n1 wrote the entry to its disk immediately but did not reply: if it had crashed then, no other node would
+  have known about the write. With one follower, two of three nodes have the entry, which is a quorum. The
+  next leader needs two votes, and at least one must come from a node that has the entry. So the leader does
+  not need to wait for the third node.
 
 solution:
   - offer: write
   - after: 4s
     release: { on: n2, count: 1 }
-  - { after: 2s, say: 'Two of three have it, and the client hears ok' }
+  - { after: 2s, say: 'Two of three nodes have the entry, and the write is acknowledged' }
 
 decoys:
   - name: Nothing is delivered
@@ -86,4 +90,4 @@ decoys:
     unmet: [not-yet, safe]
     steps:
       - heal: door
-      - { after: 3s, say: Nobody wrote }
+      - { after: 3s, say: Nothing was written }

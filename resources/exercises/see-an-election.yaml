@@ -5,8 +5,8 @@ title: See an election
 group: Elections
 order: 10
 minutes: 6
-goal: Silence starts an election, and a majority ends it.
-misconception: Somebody tells the others that the leader is dead, or appoints the next one.
+goal: Missing heartbeats start an election, and a majority of votes ends it.
+misconception: Something notifies the followers that the leader has crashed, or appoints the next leader.
 source: Raft §5.2
 
 setup:
@@ -18,42 +18,45 @@ tools: [kill, restart]
 
 questions:
   - id: when
-    ask: You kill the leader. When does one of the others stand for election?
+    ask: You kill the leader. When does another node start an election?
     choices:
-      - { say: 'At once, because the others are told', when: a node campaigns }
-      - { say: After a second or more of silence, when: no leader, for: 1s }
-      - { say: Not before somebody starts the leader again or appoints another, when: no leader, for: 60s }
+      - { say: 'Immediately, because the other nodes are notified', when: a node campaigns }
+      - { say: After a second or more without a heartbeat, when: no leader, for: 1s }
+      - { say: Not until an operator restarts the leader or appoints a new one, when: no leader, for: 60s }
 
 objectives:
   - id: elected
-    text: Kill the leader, and wait until the others have elected a new one.
+    text: Kill the leader, and wait until the other nodes have elected a new one.
     moments:
       - { did: { kill: leader }, as: $old }
       - { when: $old is down }
       - { when: leader elected by timeout, while: $old is down, within: 30s }
   - id: follows
-    text: Start the old leader again, and see what it is now.
+    text: Restart the old leader, and see which role it has now.
     moments:
       - { did: restart }
       - { when: $old is follower, for: 2s }
 
 hints:
-  - Which node has the star? That one leads.
-  - Kill it, and touch nothing else until there is another star.
-  - Click the node with the star, then Kill. When another node has it, click the dead node, then Restart.
+  - Which node has the star? That node is the leader.
+  - Kill the leader, and do nothing else until another node shows the star.
+  - >-
+    Click the node with the star, then Kill. When another node has the star, click the killed node, then
+    Restart.
 
 explain: |
-  A leader says at short intervals that it is there. Each follower waits for a time of its own, drawn by chance. If it hears nothing for so long,
-  it asks the others for their votes in a new term. Three of five votes make it the leader. Nobody told anybody that the old leader was dead, and
-  when it came back it heard of the newer term and followed.
+  A leader sends heartbeats at short intervals. Each follower waits for a random election timeout. If no
+  heartbeat arrives in that time, the follower starts a new term and asks the other nodes for their votes.
+  Three of five votes make it the leader, which completes the failover. No node was notified that the old
+  leader had crashed. When the old leader restarted, it saw the newer term and became a follower.
 
 solution:
-  - { say: The leader dies }
+  - { say: The leader crashes }
   - kill: leader
   - wait: leader elected
-  - { say: The old leader comes back, after: 2s }
+  - { say: The old leader restarts, after: 2s }
   - restart: killed
-  - { after: 6s, say: It follows the new one }
+  - { after: 6s, say: The old leader follows the new one }
 
 decoys:
   - name: A follower is killed
@@ -62,4 +65,4 @@ decoys:
       - kill: follower
       - after: 8s
         restart: killed
-      - { after: 5s, say: The leader was there all the time }
+      - { after: 5s, say: The leader never changed }

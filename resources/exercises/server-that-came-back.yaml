@@ -5,8 +5,8 @@ title: The server that came back
 group: Elections
 order: 80
 minutes: 8
-goal: A node that returns need not unseat a healthy leader.
-misconception: A node that was away changes nothing; or a higher term is a better claim.
+goal: A node that rejoins does not have to disrupt a healthy leader.
+misconception: A returning node changes nothing, or the node with the highest term should be the leader.
 source: Raft dissertation §9.6
 
 setup:
@@ -16,25 +16,27 @@ setup:
 
 tools: [partition, heal]
 offers:
-  pre-vote: { label: Switch PreVote on, during: calm, do: { options: { preVote: true } } }
+  pre-vote: { label: Turn on PreVote, during: calm, do: { options: { preVote: true } } }
 
 questions:
   - id: leader
-    ask: A follower is cut off for ten seconds and comes back. What happens to the leader?
+    ask: A follower is isolated for ten seconds and then reconnects. What happens to the leader?
     choices:
-      - { say: 'Nothing: it goes on', when: $away is caught up, for: 3s }
+      - { say: 'Nothing: it remains the leader', when: $away is caught up, for: 3s }
       - { say: 'It steps down, and there is an election', when: leader elected, while: $away is up }
 
 objectives:
   - id: disrupted
-    text: Select a follower and press “Isolate”. When it has stood for election twice, heal the cut, and watch the leader's term.
+    text: >-
+      Select a follower and click “Isolate”. After it has started two elections, heal the partition and watch
+      the leader's term.
     moments:
       - { did: { partition: follower }, as: $away }
       - { when: $away campaigns, times: 2 }
       - { did: heal }
       - { when: leader elected, within: 30s }
   - id: calm
-    text: Switch PreVote on, and do the same again. This time the leader stays.
+    text: Turn on PreVote and repeat the same steps. This time the leader is not disrupted.
     moments:
       - { did: pre-vote }
       - { did: { partition: follower }, as: $away }
@@ -43,14 +45,15 @@ objectives:
       - { none: leader elected, for: 6s, within: 7s }
 
 hints:
-  - Watch the term of the lonely node.
-  - Give it ten seconds. It has to stand for election twice.
-  - 'Click a follower, then Isolate. Wait until it has stood twice, then press Heal all.'
+  - Watch the term of the isolated node.
+  - Wait ten seconds. The node must start two elections.
+  - Click a follower, then Isolate. Wait until it has started two elections, then click Heal all.
 
 explain: |
-  A node that hears nobody stands for election, in one new term after the other. When it is back, the others see its higher term, and the leader
-  steps down, though nothing was wrong with it. It may win the new term, but until then nobody is served.
-  With PreVote a node asks first whether it could win. It could not, so it never raises its term.
+  An isolated node receives no heartbeats, so it starts one election after another, each in a higher term.
+  When it reconnects, the other nodes see that term and the leader steps down, although it was healthy. It may
+  win the next election, but until then clients get no responses. With PreVote, a node first asks whether it
+  could win. An isolated node cannot, so it never increases its term.
 
 solution:
   - let: { $first: follower }
@@ -70,10 +73,10 @@ solution:
   - wait: $second campaigns
   - after: 4s
     heal: again
-  - { after: 8s, say: The leader is the same }
+  - { after: 8s, say: The leader has not changed }
 
 decoys:
-  - name: Healed before it stood
+  - name: Healed before the node started an election
     unmet: [disrupted, calm]
     steps:
       - partition: { isolate: follower }
@@ -81,11 +84,11 @@ decoys:
       - after: 1s
         heal: cut
       - { after: 10s, say: Nothing happened }
-  - name: The leader is cut off
+  - name: The leader is isolated
     unmet: [disrupted, calm]
     steps:
       - partition: { isolate: leader }
         as: cut
       - after: 10s
         heal: cut
-      - { after: 10s, say: The others elected a new one at once }
+      - { after: 10s, say: The other nodes elected a new leader right away }

@@ -5,8 +5,8 @@ title: Two candidates at once
 group: Elections
 order: 70
 minutes: 8
-goal: Votes can be split, and another term settles it.
-misconception: Whoever stands first wins; or an election always has a winner.
+goal: An election can end in a split vote, and a later term resolves it.
+misconception: The first candidate always wins, or every election has a winner.
 source: Raft §5.2, §9.3
 
 setup:
@@ -27,15 +27,18 @@ tools: [campaign, release]
 
 questions:
   - id: winner
-    ask: Of four nodes n1 and n2 stand in the same term. n3 votes for n1, and n4 for n2. Who wins?
+    ask: >-
+      In a four-node cluster, n1 and n2 are candidates in the same term. n3 votes for n1, and n4 votes for n2.
+      Which node wins?
     choices:
       - { say: n1, when: n1 is leader }
       - { say: n2, when: n2 is leader }
-      - { say: Nobody, when: votes are split }
+      - { say: Neither, when: votes are split }
 
 objectives:
   - id: split
-    text: Let n1 and n2 stand. Then deliver their requests so that each gets one more vote.
+    text: >-
+      Make n1 and n2 each start an election. Then deliver their vote requests so that each gets one more vote.
     moments:
       - { did: { campaign: n1 } }
       - { did: { campaign: n2 } }
@@ -44,23 +47,26 @@ objectives:
     misses:
       - {
           when: leader elected,
-          say: 'Somebody has won, so these votes were not split. Press “Begin again”, and deliver one message at a time.',
+          say: 'A candidate won, so the vote was not split. Click “Restart exercise”, and deliver one message at a time.',
         }
   - id: settled
-    text: Let one of them stand once more, alone, and bring its requests to the others.
+    text: Make just one of them start another election, and deliver its vote requests to the other nodes.
     moments:
       - { did: campaign }
       - { did: release }
       - { when: leader elected }
 
 hints:
-  - How many votes are needed of four? Each candidate has its own already.
-  - n3 for n1, and n4 for n2.
-  - 'Click n1, then Time out. Click n2, then Time out. Under “Held messages” deliver n1 → n3 and n2 → n4. Then Time out n1 again, and deliver what it asks n3 and n4.'
+  - How many of the four votes does a candidate need? Each candidate already has its own vote.
+  - n3 must vote for n1, and n4 for n2.
+  - >-
+    Click n1, then Time out. Click n2, then Time out. Under “Held messages”, deliver n1 → n3 and n2 → n4. Then
+    time out n1 again, and deliver its requests to n3 and n4.
 
 explain: |
-  Three of four votes are needed, and two and two is no majority. Nobody can vote twice in a term, so that term stays without a leader. In the next one
-  everybody has a vote again. Real nodes wait for random times before they stand, so that most of the time one of them is alone.
+  A candidate needs three of four votes, so a two-two split elects neither. A node cannot vote twice in one
+  term, so that term has no leader. In the next term, every node can vote again. Real nodes use random
+  election timeouts, so usually only one of them becomes a candidate at a time.
 
 solution:
   - campaign: n1
@@ -79,7 +85,7 @@ solution:
   - { after: 1s, say: The next term has a winner }
 
 decoys:
-  - name: Both votes for n1
+  - name: Both nodes vote for n1
     unmet: [split, settled]
     steps:
       - campaign: n1
@@ -88,4 +94,4 @@ decoys:
       - wait: 2 messages held on n4
       - release: { on: n3, from: n1, count: 1 }
       - release: { on: n4, from: n1, count: 1 }
-      - { after: 2s, say: n1 leads }
+      - { after: 2s, say: n1 is the leader }

@@ -5,8 +5,8 @@ title: An election, message by message
 group: Elections
 order: 15
 minutes: 6
-goal: A candidate leads as soon as a majority has voted for it, its own vote included.
-misconception: Everybody has to agree, or somebody counts the votes.
+goal: A candidate becomes the leader as soon as it has a majority of the votes, including its own.
+misconception: All nodes have to agree, or a coordinator counts the votes.
 source: Raft §5.2
 
 setup:
@@ -27,7 +27,9 @@ tools: [campaign, release]
 
 questions:
   - id: answers
-    ask: Here timers are off, and requests and votes wait on the red links until you deliver them. n1 stands for election among five nodes. How many of the others have to answer before it leads?
+    ask: >-
+      Timers are off here, and vote requests and replies wait on the red links until you deliver them. n1
+      starts an election in a five-node cluster. How many other nodes must reply before it becomes the leader?
     choices:
       - { say: Four, when: entry 1 committed everywhere }
       - { say: Two, when: n1 is leader }
@@ -35,25 +37,26 @@ questions:
 
 objectives:
   - id: asked
-    text: Let n1 stand, and bring its request to one of the others.
+    text: Make n1 start an election, and deliver its vote request to one other node.
     moments:
       - { did: { campaign: n1 } }
       - { did: release }
       - { when: 1 message held on n1 }
   - id: elected
-    text: Bring requests and answers to where they belong, until n1 leads.
+    text: Keep delivering requests and replies until n1 is the leader.
     moments:
       - { did: release }
       - { when: n1 is leader }
 
 hints:
-  - A request goes from n1 to another node, and the answer comes back to n1. Both wait for you.
-  - Two of the others have to answer. Deliver two requests, and then the two answers.
-  - 'Click n1, then Time out. Under “Held messages” deliver n1 → n2 and n1 → n3, and then n2 → n1 and n3 → n1.'
+  - A request goes from n1 to another node, and the reply comes back to n1. You must deliver both.
+  - Two other nodes must reply. Deliver two requests, then the two replies.
+  - Click n1, then Time out. Under “Held messages”, deliver n1 → n2 and n1 → n3, then n2 → n1 and n3 → n1.
 
 explain: |
-  n1 voted for itself and asked the others. With the second answer it had three votes of five and led at once, though two nodes had not even heard of
-  the election. Nobody counts but the candidate, and nobody can take a vote back within a term.
+  n1 voted for itself and requested the votes of the other nodes. With the second reply it had three of five
+  votes and became the leader immediately, although two nodes did not even know about the election. Only the
+  candidate counts the votes, and a node cannot change its vote within a term.
 
 solution:
   - campaign: n1
@@ -69,7 +72,7 @@ solution:
   - { after: 1s, say: Three of five votes }
 
 decoys:
-  - name: The requests arrive, and no answer does
+  - name: The requests arrive, but the replies do not
     unmet: [elected]
     steps:
       - campaign: n1
@@ -78,4 +81,4 @@ decoys:
       - release: { on: n3 }
       - release: { on: n4 }
       - release: { on: n5 }
-      - { after: 5s, say: Four votes that nobody hears of }
+      - { after: 5s, say: 'Four votes are cast, but n1 receives none' }

@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../schemas/exercise.schema.json
 format: quorum-lab/exercise
 version: 1
-title: Who may lead?
+title: Which node can be elected?
 group: Logs
 order: 50
 minutes: 12
-goal: The newer last term wins, then the longer log.
-misconception: The longest log wins; or a leader must have every entry that anybody has.
+goal: Voters compare the term of the last entry first, and the length of the log second.
+misconception: The longest log wins, or a leader must have every entry that any node has.
 source: Raft §5.4.1, Figure 7
 
 setup:
@@ -134,20 +134,22 @@ offers:
 
 questions:
   - id: who
-    ask: Nobody leads, and n1 is dead. n7 has eleven entries, the last of term 3. n2 has nine, the last of term 6. Which of the two could be elected?
+    ask: >-
+      There is no leader, and n1 is down. n7 has eleven entries, the last from term 3. n2 has nine entries,
+      the last from term 6. Which of the two can be elected?
     choices:
-      - { say: 'n7, whose log is longer', when: n7 is leader, while: n1 is down }
-      - { say: 'n2, whose last entry is newer', when: n2 is leader }
-      - { say: 'Neither, since both lack entries that others have', when: no leader, for: 30m }
+      - { say: 'n7, because its log is longer', when: n7 is leader, while: n1 is down }
+      - { say: 'n2, because its last entry is from a newer term', when: n2 is leader }
+      - { say: 'Neither, because both lack entries that other nodes have', when: no leader, for: 30m }
 
 objectives:
   - id: refused
-    text: Let n7 stand for election. The others refuse it; select one to read why.
+    text: Make n7 start an election. The other nodes reject it; select one of them to read why.
     moments:
       - { did: { campaign: n7 } }
       - { when: n7 is refused for its log }
   - id: elected
-    text: Let n2 stand. Then write something, and watch six logs become one.
+    text: Make n2 start an election. Then send a write, and watch the six logs converge.
     moments:
       - { did: { campaign: n2 } }
       - { when: n2 is leader }
@@ -156,14 +158,17 @@ objectives:
       - { when: everybody is caught up }
 
 hints:
-  - Compare the last terms first. Only when they are the same does the length count.
-  - Four of seven votes are needed, and n1 is dead. Count whose logs are not ahead.
-  - 'Click n7, then Time out. Click n2, then Time out. When n2 has the star, press “Write n = 8”.'
+  - Compare the terms of the last entries first. The length of the log matters only if they are equal.
+  - >-
+    A candidate needs four of seven votes, and n1 is down. Count the nodes whose logs are not more up to date
+    than the candidate's.
+  - Click n7, then Time out. Click n2, then Time out. When n2 shows the star, click “Write n = 8”.
 
 explain: |
-  Whoever is asked for a vote compares the last entries. n7 had many, but all of old terms, and nobody but n7 would have voted for it. n2 lacked an
-  entry that n4 and n5 had, and was elected all the same: that entry was never committed, so it could go. What was committed is on a majority, and
-  somebody of that majority would have refused whoever lacked it.
+  A voter compares the candidate's last entry with its own. n7 had many entries, but all were from old terms,
+  so no other node would vote for it. n2 lacked an entry that n4 and n5 had, and was still elected: that entry
+  was never committed, so it was safe to discard. A committed entry is stored on a majority, and at least one
+  node of that majority would reject a candidate that lacks it.
 
 solution:
   - campaign: n7
@@ -172,10 +177,10 @@ solution:
   - wait: n2 is leader
   - offer: write
   - wait: everybody is caught up
-  - { after: 1s, say: Six logs are one }
+  - { after: 1s, say: All six logs are identical }
 
 decoys:
-  - name: n4 is elected at once
+  - name: n4 is elected right away
     unmet: [refused, elected]
     steps:
       # The first attempt is for a term in which the votes have already been cast.
@@ -184,4 +189,4 @@ decoys:
         campaign: n4
       - wait: n4 is leader
       - offer: write
-      - { after: 2s, say: All logs are one already }
+      - { after: 2s, say: The logs are already identical }

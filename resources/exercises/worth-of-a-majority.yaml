@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../schemas/exercise.schema.json
 format: quorum-lab/exercise
 version: 1
-title: What a majority is worth
+title: Why a majority matters
 group: Elections
 order: 20
 minutes: 8
-goal: A cluster of five goes on with two dead nodes, and stops with three.
-misconception: All nodes must agree; or one survivor is enough.
+goal: A five-node cluster keeps working with two nodes down, and stops with three.
+misconception: All nodes must agree, or a single surviving node is enough.
 source: Raft §2, §5.3
 
 setup:
@@ -18,7 +18,7 @@ tools: [kill, restart]
 
 questions:
   - id: how-many
-    ask: You kill one node after the other. With how many dead nodes do the writes stop?
+    ask: You kill the nodes one after another. How many must be down before writes stop?
     choices:
       - { say: One, when: nobody is answered, while: 1 node is down, for: 12s }
       - { say: Two, when: nobody is answered, while: 2 nodes are down, for: 12s }
@@ -27,32 +27,36 @@ questions:
 
 objectives:
   - id: two-dead
-    text: Kill two nodes. The writes go on.
+    text: Kill two nodes. Writes continue.
     moments:
       - { did: kill }
       - { when: 2 nodes are down }
       - { when: 40 operations acknowledged, while: 2 nodes are down }
   - id: three-dead
-    text: Kill a third one, and wait. Nobody is answered any more.
+    text: Kill a third node and wait. Clients no longer get responses.
     moments:
       - { did: kill }
       - { when: 3 nodes are down }
       - { when: nobody is answered, while: 3 nodes are down, for: 6s }
   - id: one-back
-    text: Start one of the three again, whichever you like. The writes go on.
+    text: Restart any one of the three nodes. Writes resume.
     moments:
       - { did: restart }
       - { when: 2 nodes are down }
       - { when: 20 operations acknowledged, while: 2 nodes are down }
 
 hints:
-  - Look at the strip of operations below the cluster.
-  - After each kill give the others five seconds, in case they have to elect a leader.
-  - Kill three nodes, one by one, with a pause after the second. Wait until the strip is empty, then restart any one of them.
+  - Watch the throughput chart below the cluster.
+  - After each kill, wait five seconds in case the other nodes have to elect a leader.
+  - >-
+    Kill three nodes one by one, with a pause after the second. Wait until the throughput drops to zero, then
+    restart any of them.
 
 explain: |
-  A write counts once three of five nodes have it on their disks. With two dead nodes three are left, which is just enough. With three dead nodes
-  there is no majority, so nobody may say ok. Any two majorities share a node: what one of them has decided, the next one knows.
+  A write is committed once three of the five nodes have it on disk. This majority is called a quorum. With
+  two nodes down, three remain, which is just enough. With three down there is no quorum, so no write can be
+  acknowledged. Any two majorities share at least one node, so each majority knows what the previous one
+  decided.
 
 solution:
   - kill: n5
@@ -65,7 +69,7 @@ solution:
   - wait: 25 operations acknowledged
 
 decoys:
-  - name: Three are killed at once
+  - name: Three nodes are killed at once
     unmet: [two-dead, three-dead, one-back]
     steps:
       - kill: n5
@@ -74,8 +78,8 @@ decoys:
       - after: 10s
         restart: n5
       - wait: 25 operations acknowledged
-  - name: Only one is killed
+  - name: Only one node is killed
     unmet: [two-dead, three-dead, one-back]
     steps:
       - kill: n5
-      - { after: 20s, say: Four are left }
+      - { after: 20s, say: Four nodes remain }

@@ -3,9 +3,11 @@ format: quorum-lab/experiment
 version: 1
 title: Systems compared
 description: >-
-  How long a client goes without an answer when the leader of three servers was killed at a random moment of its heartbeat interval, by the timers of
-  six systems: as they ship them, and as the notes on Paxos and Raft have them that this lab puts to the test. It is the lab's Raft that runs, with their timers and options. Nobody writes before the
-  crash, because every entry puts an election off as a heartbeat does.
+  Measures how long clients wait during a failover, using the timers of six systems. The leader of three
+  servers is killed at a random point in its heartbeat interval. Each system appears twice: with its real
+  defaults, and with the values from the introductory article on Paxos and Raft whose statements the lab
+  tests. All trials run the lab's own Raft with those timers and options. There are no writes before the
+  crash, because every entry resets the election timer just as a heartbeat does.
 
 scenario:
   cluster: { nodes: 3, profile: <system> }

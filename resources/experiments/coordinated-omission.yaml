@@ -3,8 +3,9 @@ format: quorum-lab/experiment
 version: 1
 title: Coordinated omission
 description: >-
-  The leader stands still for half a second, and nobody takes over. Clients that wait for their answers make no calls meanwhile, and so the stall is hardly in
-  their figures; operations that are due at a fixed rate all tell of it.
+  The leader stalls for half a second, and no other node takes over. Closed-loop clients wait for each
+  response and send nothing during the stall, so it barely shows in their latency. An open loop keeps issuing
+  operations at a fixed rate, so every operation during the stall records the delay.
 
 scenario:
   cluster:

@@ -3,10 +3,12 @@ format: quorum-lab/experiment
 version: 1
 title: Election latency
 description: >-
-  How long five servers are without a leader when theirs crashes, for ten ranges of election timeouts: the set-up of Ongaro's dissertation,
-  §9.4, laid over its curves. The leader is killed at a random moment of its heartbeat interval, heartbeats reach everybody at the same
-  time, and two of the four others have logs too short to win. The broadcast time of about 15 ms is injected: a request for a vote takes up
-  to 4 ms, the vote 8 to 12 ms, and the simulated disks and links add about 1.5 ms. At 150-150 these delays are all the randomness there is.
+  Measures how long five servers are without a leader after the leader crashes, for ten election timeout
+  ranges. It reproduces the setup of §9.4 of Ongaro's dissertation and overlays the published curves. The
+  leader is killed at a random point in its heartbeat interval, heartbeats reach all followers at the same
+  time, and two of the four followers have logs that are too short to win. The broadcast time of about 15 ms
+  is injected: a vote request takes up to 4 ms, a reply takes 8 to 12 ms, and the simulated disks and links
+  add about 1.5 ms. For the range 150-150, these delays are the only source of randomness.
 
 scenario:
   cluster:

@@ -3,8 +3,10 @@ format: quorum-lab/experiment
 version: 1
 title: Raft and Paxos
 description: >-
-  The cost of a command, and of losing the leader, with the same steps, timers and seeds. One client writes, and no message is lost. Under a standing leader Raft and Paxos
-  cost the same. "Paxos, everybody learns" has every server tell every other one what it accepted, which is where the O(N²) of textbooks comes from.
+  Compares the cost of a command and of a failover, using the same steps, timers and seeds. One client writes,
+  and no messages are lost. With a stable leader, Raft and Paxos cost the same. In the variant "paxos,
+  everybody learns", every acceptor notifies every other server of each value that it accepts, which gives the
+  O(N²) message count found in textbooks.
 
 scenario:
   cluster: { nodes: <nodes>, profile: raft-paper, protocol: <protocol.runs>, options: <protocol.options> }

@@ -2,9 +2,10 @@ format: quorum-lab/profile
 version: 1
 title: CockroachDB
 description: >-
-  CockroachDB 23.2: a heartbeat a second, timeouts drawn from 2 to 4 s, PreVote and CheckQuorum, 128 messages of at most 32 KiB in flight. Its leases
-  of 6 s belong to ranges, not to Raft's leaders, so reads go by the leader's own lease here, which is shorter. Version 23.1 did without CheckQuorum;
-  up to 22.2 the election timeout was 3 s and the lease 9 s.
+  The defaults of CockroachDB 23.2: one heartbeat per second, election timeouts of 2 to 4 s, PreVote,
+  CheckQuorum, and up to 128 messages of at most 32 KiB in flight. CockroachDB's 6 s leases belong to ranges,
+  not to Raft leaders, so this profile serves reads under the leader's own, shorter lease. Version 23.1 had no
+  CheckQuorum. Up to 22.2, the election timeout was 3 s and the lease 9 s.
 protocol: raft
 shipped:
   source: cockroachdb/cockroach, pkg/base/config.go and pkg/kv/kvserver/store.go; pull requests 91947, 98616 and 104042
@@ -18,8 +19,10 @@ shipped:
     maxInflightMessages: 128
 documented:
   source: >-
-    The notes on Paxos and Raft that this lab puts to the test, on CockroachDB: a heartbeat timeout of 150 ms and a new leader within 300 to 500 ms. Timeouts are drawn up to twice as
-    long, as its Raft does; of the heartbeat's own interval it says nothing, and this is a third of the timeout
+    An introductory article on Paxos and Raft, whose statements the lab tests. It gives CockroachDB a
+    heartbeat timeout of 150 ms and a new leader within 300 to 500 ms. This profile randomizes the timeout up
+    to twice that value, as CockroachDB does. The article gives no heartbeat interval, so the profile uses a
+    third of the timeout
   options:
     electionTimeoutMs: { min: 150, max: 300 }
     heartbeatMs: 50

@@ -2,10 +2,11 @@ format: quorum-lab/profile
 version: 1
 title: Consul
 description: >-
-  Consul 1.20 and later, which has hashicorp/raft 1.7, with its default of five times the timers that it recommends for production: timeouts drawn
-  from 5 to 10 s, PreVote, a lease of 2.5 s, two messages of at most 64 entries in flight, a snapshot every 16,384 entries with 10,240 kept.
-  Heartbeats come every 500 to 1000 ms, of which this is the middle. Its leader steps down when the lease is over, the lab's after the shortest
-  timeout. Before 1.20 there was no PreVote.
+  The defaults of Consul 1.20 and later (hashicorp/raft 1.7), whose timers are five times those recommended
+  for production: election timeouts of 5 to 10 s, PreVote, a 2.5 s lease, up to two messages of at most 64
+  entries in flight, and a snapshot every 16,384 entries with 10,240 entries retained. Consul sends heartbeats
+  every 500 to 1,000 ms; this profile uses the midpoint. A Consul leader steps down when its lease expires,
+  whereas the lab's leader steps down after the minimum election timeout. Versions before 1.20 had no PreVote.
 protocol: raft
 shipped:
   source: >-
@@ -24,8 +25,10 @@ shipped:
     snapshotKeepEntries: 10240
 documented:
   source: >-
-    The notes on Paxos and Raft that this lab puts to the test, on Consul: an election timeout of 1000 ms, a snapshot every 16,384 entries, strong reads at the leader. That is what it
-    recommends for production. Timeouts are drawn up to twice as long and heartbeats come every 100 to 200 ms, as its Raft does
+    An introductory article on Paxos and Raft, whose statements the lab tests. It gives Consul an election
+    timeout of 1,000 ms, a snapshot every 16,384 entries, and strongly consistent reads at the leader, which
+    matches Consul's recommendation for production. As in hashicorp/raft, this profile randomizes the timeout
+    up to twice that value, and heartbeats are 100 to 200 ms apart
   options:
     electionTimeoutMs: { min: 1000, max: 2000 }
     heartbeatMs: 150

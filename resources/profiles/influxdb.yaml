@@ -2,11 +2,15 @@ format: quorum-lab/profile
 version: 1
 title: InfluxDB
 description: >-
-  The meta nodes of InfluxDB 0.9 to 0.11: timeouts drawn from 1 to 2 s, a leader that steps down without a quorum, 128 messages of at most 64 entries
-  in flight, a snapshot every 8,192 entries with 10,240 kept. Heartbeats come every 100 to 200 ms, of which this is the middle.
+  The defaults of the meta nodes of InfluxDB 0.9 to 0.11: election timeouts of 1 to 2 s, a leader that steps
+  down without a quorum, up to 128 messages of at most 64 entries in flight, and a snapshot every 8,192
+  entries with 10,240 entries retained. InfluxDB sends heartbeats every 100 to 200 ms; this profile uses the
+  midpoint.
 protocol: raft
 shipped:
-  source: influxdata/influxdb, services/meta/config.go of the branches 0.9 to 0.11; hashicorp/raft of that time
+  source: >-
+    influxdata/influxdb, services/meta/config.go in branches 0.9 to 0.11; the hashicorp/raft version of that
+    time
   options:
     electionTimeoutMs: { min: 1000, max: 2000 }
     heartbeatMs: 150
@@ -17,7 +21,8 @@ shipped:
     snapshotKeepEntries: 10240
 documented:
   source: >-
-    The notes on Paxos and Raft that this lab puts to the test name no timers for InfluxDB; these are those of their section "Implementation: Raft Leader Election"
+    An introductory article on Paxos and Raft, whose statements the lab tests. It gives no timers for
+    InfluxDB, so this profile uses those of its section "Implementation: Raft Leader Election"
   options:
     electionTimeoutMs: { min: 1000, max: 1500 }
     heartbeatMs: 150

@@ -1,7 +1,8 @@
 format: quorum-lab/profile
 version: 1
 title: Raft paper
-description: The paper's recommendation, with heartbeats at half the shortest timeout.
+description: >-
+  The timeouts that the Raft paper recommends, with a heartbeat interval of half the minimum election timeout.
 protocol: raft
 shipped:
   source: Ongaro's dissertation, §9.4 (ongardie/dissertation, leaderelection/real.tex)
@@ -10,8 +11,9 @@ shipped:
     heartbeatMs: 75
 documented:
   source: >-
-    The section "Implementation: Raft Leader Election" of the notes on Paxos and Raft that this lab puts to the test, whose code draws timeouts from
-    1 to 1.5 s and beats every 150 ms; of a leader's crash they say 150 to 300 ms
+    An introductory article on Paxos and Raft, whose statements the lab tests. The code in its section
+    "Implementation: Raft Leader Election" uses election timeouts of 1 to 1.5 s and a heartbeat every 150 ms,
+    although its text gives 150 to 300 ms for a leader crash
   options:
     electionTimeoutMs: { min: 1000, max: 1500 }
     heartbeatMs: 150

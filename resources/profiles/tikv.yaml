@@ -2,8 +2,8 @@ format: quorum-lab/profile
 version: 1
 title: TiKV
 description: >-
-  TiKV 9.0: a heartbeat every 2 s, timeouts drawn from 10 to 20 s, PreVote and CheckQuorum, reads by the leader's lease of 9 s, 256 messages in
-  flight, snapshots in pieces of 1 MiB.
+  The defaults of TiKV 9.0: a heartbeat every 2 s, election timeouts of 10 to 20 s, PreVote, CheckQuorum,
+  reads under a 9 s leader lease, up to 256 messages in flight, and snapshots sent in 1 MiB chunks.
 protocol: raft
 shipped:
   source: tikv/tikv, components/raftstore/src/store/config.rs and src/server/snap.rs
@@ -17,7 +17,8 @@ shipped:
     snapshotChunkBytes: 1048576
 documented:
   source: >-
-    The notes on Paxos and Raft that this lab puts to the test name no timers for TiKV; these are those of their section "Implementation: Raft Leader Election"
+    An introductory article on Paxos and Raft, whose statements the lab tests. It gives no timers for TiKV, so
+    this profile uses those of its section "Implementation: Raft Leader Election"
   options:
     electionTimeoutMs: { min: 1000, max: 1500 }
     heartbeatMs: 150

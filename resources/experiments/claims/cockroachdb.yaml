@@ -6,10 +6,12 @@ says: >-
   Replicates to followers synchronously (waits for 2/3 ACKs). Failures are detected via heartbeat timeout (150ms), and a new leader is elected within 300-500ms.
 where: How Real Systems Use This, CockroachDB
 how: >-
-  The lab's Raft runs with CockroachDB's timers: those that it ships, and those of the document. The leader of three servers is killed at a random moment of its heartbeat
-  interval. And writes are timed with and without 100 ms on every message of the slowest replica.
+  The lab's Raft runs with CockroachDB's real default timers and with those from the article. The leader of
+  three servers is killed at a random point in its heartbeat interval. Write latency is also measured with and
+  without a 100 ms delay on every message of the slowest replica.
 comment: >-
-  CockroachDB ships a tick of 500 ms and a timeout of 2 to 4 s. The document's numbers would hold with timers some ten times as short.
+  By default, CockroachDB uses a 500 ms tick and an election timeout of 2 to 4 s. The article's numbers would
+  hold with timers about ten times shorter.
 
 experiments:
   crash:
@@ -39,14 +41,19 @@ experiments:
     measures: [commitLatency]
 
 figures:
-  - text: Until a new leader was elected, median
+  - text: Median time to elect a new leader
     of: crash
     at: { timers: shipped }
     measure: election
     is: { atMost: 500 }
-  - { text: "The same with the document's timers", of: crash, at: { timers: documented }, measure: election }
-  - { text: 'Until somebody noticed, median', of: crash, measure: detection }
-  - text: From a write to its answer with a slow replica
+  - {
+      text: "Median time to elect a new leader, with the article's timers",
+      of: crash,
+      at: { timers: documented },
+      measure: election,
+    }
+  - { text: Median time to detect the failure, of: crash, measure: detection }
+  - text: Write latency with a slow replica
     of: slowest
     measure: commitLatency
     timesThat: { replica: well }

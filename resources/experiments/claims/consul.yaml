@@ -7,10 +7,13 @@ says: >-
   eventual consistency reads to any node.
 where: How Real Systems Use This, Consul
 how: >-
-  The lab's Raft runs with Consul's timers and options: those that it ships, and those of the document. The leader of three servers is killed; 17,000 entries are written while
-  a follower is down, the snapshots counted, and the follower timed until it has caught up by one; and every server is asked for what it holds while others write.
+  The lab's Raft runs with Consul's real default timers and options, and with those from the article. One
+  experiment kills the leader of three servers. Another writes 17,000 entries while a follower is down, counts
+  the snapshots, and measures how long the follower takes to catch up from one. A third reads locally from
+  every server while other clients write.
 comment: >-
-  Consul multiplies its timers by five unless told otherwise, so the timeout is 5 s as shipped, and 1 s with the multiplier of 1 that it recommends for production.
+  By default, Consul multiplies its timers by five, so the election timeout is 5 s. It is 1 s with the
+  multiplier of 1 that Consul recommends for production.
 
 experiments:
   crash:
@@ -62,21 +65,26 @@ experiments:
     measures: [staleness]
 
 figures:
-  - text: Until a new leader was elected, median
+  - text: Median time to elect a new leader
     of: crash
     at: { timers: shipped }
     measure: election
     is: { atMost: 2000 }
     elseOnlyWhen: raft_multiplier is 1, as Consul recommends for production; its default is 5
-  - { text: 'The same with a timeout of 1 to 2 s', of: crash, at: { timers: documented }, measure: election }
+  - {
+      text: 'Median time to elect a new leader, with a timeout of 1 to 2 s',
+      of: crash,
+      at: { timers: documented },
+      measure: election,
+    }
   - text: Entries between two snapshots
     of: snapshots
     measure: entriesPerSnapshot
     is: { atLeast: 16384, atMost: 17000 }
   - {
-      text: 'Until a server that had missed them all had caught up, with a snapshot',
+      text: Time for a server that missed all entries to catch up from a snapshot,
       of: snapshots,
       measure: catchUp,
     }
-  - { text: 'Age of the most outdated answer, median', of: reads, measure: staleness }
-  - { text: 'The same, in the worst trial', of: reads, measure: staleness, take: max }
+  - { text: 'Age of the stalest read, median of all trials', of: reads, measure: staleness }
+  - { text: 'Age of the stalest read, worst trial', of: reads, measure: staleness, take: max }

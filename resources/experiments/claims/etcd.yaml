@@ -7,10 +7,12 @@ says: >-
   interval, so a leader failure triggers re-election within ~1.5 seconds.
 where: How Real Systems Use This, etcd
 how: >-
-  The lab's Raft runs with etcd's timers and options. The leader of three servers is killed at a random moment of its heartbeat interval. And writes are timed with all
-  three servers and with one follower dead.
+  The lab's Raft runs with etcd's timers and options. The leader of three servers is killed at a random point
+  in its heartbeat interval. Write latency is also measured with all three servers up and with one follower
+  down.
 comment: >-
-  etcd ships a heartbeat of 100 ms, not 150 to 300, and draws each timeout from 1 to 2 s: two survivors need 1.3 s in the middle, and up to 2 s where votes are not split.
+  etcd's default heartbeat interval is 100 ms, not 150 to 300 ms, and each election timeout is random between
+  1 and 2 s. Two surviving nodes need a median of 1.3 s, and up to 2 s even without a split vote.
 
 experiments:
   crash:
@@ -44,7 +46,7 @@ experiments:
     measures: [commitLatency]
 
 figures:
-  - text: Downtime, median
+  - text: Median downtime
     of: crash
     measure: outage
     is: { atMost: 1500 }
@@ -53,9 +55,9 @@ figures:
     measure: outage
     shareWithin: { atMost: 1500 }
     is: { atLeast: 90 }
-    elseOnlyWhen: one of the survivors draws a timeout in the lower half of its range
-  - { text: "Downtime with the document's heartbeat, median", of: documented, measure: outage }
-  - text: From a write to its answer with one follower dead
+    elseOnlyWhen: one of the surviving nodes picks a timeout in the lower half of its range
+  - { text: Median downtime with the article's heartbeat interval, of: documented, measure: outage }
+  - text: Write latency with one follower down
     of: majority
     measure: commitLatency
     timesThat: { follower: alive }
