@@ -8,9 +8,10 @@ import { Unfit, type HistoryCall } from './history-call.ts';
 import { interpret, type Interpretation } from './interpret.ts';
 
 /**
- * Returns the last failed write of a value that `stuck` saw and that no other operation had written by then.
+ * Returns the last failed write of a value that `stuck` observed and that no other operation had written by
+ * then.
  *
- * @param judged the operations on the same object that were judged; they include no failed write
+ * @param judged The checked operations on the same object. They include no failed writes.
  */
 export function failedWriteSeenBy(
   stuck: Operation,
@@ -28,7 +29,7 @@ export function failedWriteSeenBy(
     .findLast(({ value = null }) => unexplained.has(value));
 }
 
-/** Adds the failed write to the story. */
+/** Appends a hint about the failed write to the explanation. */
 export function withFailedWrite(
   explanation: Explanation,
   write: Operation,

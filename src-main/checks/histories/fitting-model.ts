@@ -1,16 +1,19 @@
-/** Finds the object that a history was recorded of, from what its clients called and what they were given. */
+/** Infers the model of a history from the calls that its clients made and the results they received. */
 import { modelOf } from '../model/linearizability/models/index.ts';
 import { callOf, Unfit, type HistoryCall } from './history-call.ts';
 import { isTransactional, stepCallOf, stepsIn } from './transactions.ts';
 import { elementsOf } from './values.ts';
 
-/** Objects that can be told from each other by their calls. Of several that know all calls it is the first. */
+/**
+ * The models that can be distinguished by their calls. If several support all calls, the first one is chosen.
+ */
 const KINDS = ['cas-register', 'kv', 'append-kv', 'mutex', 'queue', 'set'] as const;
 
 /**
- * @param calls with their keys apart from their values
- * @returns the name of a model
- * @throws Unfit with the first call that no model knows, or not together with those before it
+ * Returns the name of the model that supports all the calls.
+ *
+ * @param calls The calls, with keys already separated from values.
+ * @throws Unfit for the first call that no model supports, either alone or together with the earlier calls.
  */
 export function fittingModel(calls: readonly HistoryCall[]): string {
   if (isTransactional(calls)) return transactionalModel(calls);
@@ -25,13 +28,13 @@ export function fittingModel(calls: readonly HistoryCall[]): string {
   return kind === 'cas-register' && calls.some(({ key }) => key !== undefined) ? 'kv' : kind;
 }
 
-/** Transactions on registers, or on lists. */
+/** Returns the model for a history of transactions: `rw-register` or `list-append`. */
 export function transactionalModel(calls: readonly HistoryCall[]): string {
   let model: string | undefined;
   for (const call of calls) {
     for (const [f = null, , value = null] of stepsIn(call)) {
       const does = stepCallOf(f);
-      // A read of nothing tells neither.
+      // A read that returns nil could be from a register or a list.
       if (does === undefined || (does === 'read' && value === null)) continue;
       const isOfList = does === 'append' || (does === 'read' && Array.isArray(value));
       const kind = isOfList ? 'list-append' : 'rw-register';
@@ -55,7 +58,7 @@ function nobodyKnows(call: HistoryCall): string {
     : 'no model knows';
 }
 
-/** A set and a counter are added to alike; their reads tell them apart. */
+/** Chooses between `set` and `counter`. Both use `add`, so only their reads distinguish them. */
 function growingModel(calls: readonly HistoryCall[]): string {
   const reads = calls.filter(
     (call) => callOf(call) === 'read' && call.outcome === 'ok' && call.gave !== null,

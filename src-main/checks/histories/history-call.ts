@@ -1,44 +1,46 @@
-/** A client's call as a history tells of it, whether that stands in a file or in a trace that was made of one. */
+/** One client call in a history, read from a history file or from a trace that was imported from one. */
 import type { Edn } from '../../trace/exchange/edn.ts';
 
 export interface HistoryCall {
-  /** Unique within its history: where it stands, or the operation of a trace. */
+  /** Unique within the history: the position in the file, or the operation id in a trace. */
   readonly id: string;
-  /** The line of the file on which the call begins; absent for a trace. */
+  /** The line of the file on which the call begins. Absent for a trace. */
   readonly line?: number;
   readonly process: string;
   readonly f: string;
-  /** The object that was called, where it stands beside the value. */
+  /** The key of the target object, if the history records it separately from the value. */
   readonly key: string | undefined;
   readonly asked: Edn;
-  /** unknown: it may take effect at any time after its call, or never. */
+  /** `unknown` means that the call may take effect at any time after its invocation, or never. */
   readonly outcome: 'ok' | 'fail' | 'unknown';
-  /** The value with which it ended. */
+  /** The value that the call returned. */
   readonly gave: Edn;
-  /** A compare-and-set that failed because it found another value. */
+  /** True for a compare-and-set that failed because the current value differed from the expected one. */
   readonly isUnequal: boolean;
-  /** False where its values were too long for the trace that tells of it. */
+  /** False if the call's values were too long to be stored in the trace. */
   readonly isKept: boolean;
-  /** In the order of real time: lines of a file, nanoseconds of a trace. */
+  /** The invocation time: a line number in a file, or nanoseconds in a trace. */
   readonly invoked: number;
   readonly completed: number | null;
 }
 
-/** The history holds a call of which nothing can be said. */
+/** Thrown when a history contains a call that the model cannot check. */
 export class Unfit extends Error {
   readonly call: HistoryCall;
 
-  /** @param message goes on from the name of the call: `calls merge, which no model knows` */
+  /**
+   * @param message Completes a sentence whose subject is the call: `calls merge, which no model supports`.
+   */
   constructor(call: HistoryCall, message: string) {
     super(message);
     this.call = call;
   }
 }
 
-/** No recorder of any object writes such a call. */
+/** Thrown for a call that is invalid under every model. */
 export class Malformed extends Unfit {}
 
-/** Names of calls where they were recorded, and here. */
+/** Maps the call names that other tools record to the names that the models use. */
 const CALLS: Readonly<Record<string, string>> = {
   get: 'read',
   r: 'read',

@@ -1,4 +1,4 @@
-/** Turns the calls of a history into operations on the model of the object that was used. */
+/** Converts the calls of a history into operations on a model. */
 import { commandText } from '../../runtime/started-as.ts';
 import { canonicalEdn } from '../../trace/exchange/edn.ts';
 import { isPair, namesKey, plain, withKey } from '../../trace/exchange/history-line.ts';
@@ -13,25 +13,32 @@ import { elementsOf, valueOf } from './values.ts';
 
 export interface Interpreted {
   readonly model: Model;
-  /** Nobody named the model: it is the one that fits. */
+  /** True if the model was inferred rather than specified by the user. */
   readonly isFitted: boolean;
   readonly operations: readonly Operation[];
 }
 
 export interface Interpretation {
-  /** Absent: the one that fits. */
+  /** The name of the model. If absent, the model is inferred. */
   readonly model?: string;
-  /** The value that its objects begin with. */
+  /** The initial value of every object. */
   readonly initial?: Value;
 }
 
-/** Models of single registers: a history of transactions on registers is judged as that, whichever of them was named. */
+/**
+ * The single-register models. If the user names one of them for a history of transactions, a transactional
+ * model is used instead.
+ */
 const REGISTERS: ReadonlySet<string> = new Set(['register', 'cas-register', 'kv']);
 
-/** The model begins in one way only; the message is a sentence for the user. */
+/** Thrown when the model does not accept the given initial value. The message is shown to the user. */
 export class NoBeginning extends Error {}
 
-/** @throws Unfit, and NoBeginning where `initial` makes no sense */
+/**
+ * Selects the model and converts the calls into its operations.
+ *
+ * @throws Unfit for an unsupported call, and NoBeginning if `initial` is invalid for the model.
+ */
 export function interpret(
   written: readonly HistoryCall[],
   { model: asked, initial }: Interpretation,
@@ -55,8 +62,9 @@ export function interpret(
 }
 
 /**
- * Takes the keys out of the values where every call names one, as in Jepsen's `independent` tests: one register may hold pairs as well. What
- * is deleted is a key, with or without a value.
+ * Separates keys from values, as in Jepsen's `independent` tests. Unless the model is keyed, this happens
+ * only if every call names a key, because a single register may also hold pairs. The argument of a delete is
+ * always a key, with or without a value.
  */
 function withKeys(calls: readonly HistoryCall[], isKeyed: boolean): readonly HistoryCall[] {
   const isDelete = (call: HistoryCall): boolean => callOf(call) === 'delete';
@@ -73,7 +81,10 @@ function withKeys(calls: readonly HistoryCall[], isKeyed: boolean): readonly His
   });
 }
 
-/** undefined for one that certainly did not happen, and for a read of which nobody knows what it gave. */
+/**
+ * Converts a call to an operation. Returns undefined if the call certainly had no effect, or is a read with
+ * an unknown result.
+ */
 function operationOf(call: HistoryCall, model: Model): Operation | undefined {
   const { id, process, key, outcome, isUnequal, invoked, completed } = call;
   const isOfSteps = model.calls.includes('txn');
@@ -139,7 +150,7 @@ function demandSet(call: HistoryCall): readonly Value[] {
 
 function demandResult(call: HistoryCall, model: Model): Value {
   const result = valueOf(call.gave);
-  // Nobody has added anything yet: as an empty set, such a counter may not be there.
+  // Like an empty set, a counter may not exist until the first add.
   if (model.name === 'counter' && result === null) return 0;
   if (model.name === 'append-kv' && result !== null && typeof result !== 'string')
     throw new Unfit(call, 'reads what is no text, and a read of this model gives text');

@@ -1,4 +1,4 @@
-/** Judges what clients saw by the model of the object that they used, and says why it has no order. */
+/** Checks a client history for linearizability against a model, and explains any violation. */
 import { judge, type Judgement, type JudgeLimits } from '../judge/judge.ts';
 import { explain, type Explanation } from '../model/linearizability/explain.ts';
 import type { Model } from '../model/linearizability/model.ts';
@@ -11,23 +11,27 @@ import { Malformed, Unfit, type HistoryCall } from './history-call.ts';
 import { interpret, type Interpretation, type Interpreted } from './interpret.ts';
 
 export interface JudgedHistory extends Judgement {
-  /** The model that judged it; null: none fits. */
+  /** The name of the model used, or null if no model fits the history. */
   readonly model: string | null;
-  /** The first object found that has no order, explained. */
+  /** The explanation for the first object found to be non-linearizable. */
   readonly explanation: Explanation | null;
 }
 
 interface Judging {
   readonly limits: JudgeLimits;
-  /** Writes a moment of the history: `1.342076 s`. */
+  /** Formats a timestamp of the history, such as `1.342076 s`. */
   readonly moment: (at: number) => string;
   readonly tell?: (judged: number, of: number) => void;
 }
 
-/** How long a second model, or another beginning, is tried once there is no order. */
+/** The time limit for retrying a non-linearizable history with another model or initial value. */
 const SECOND_LOOK_MS_MAX = 5_000;
 
-/** @throws Unfit for a call that the model asked for does not know, Malformed, and NoBeginning */
+/**
+ * Checks the calls of a history for linearizability.
+ *
+ * @throws Unfit for a call that the requested model does not support, Malformed, or NoBeginning.
+ */
 export async function judgeCalls(
   calls: readonly HistoryCall[],
   asked: Interpretation,
@@ -57,7 +61,7 @@ export async function judgeCalls(
     : { ...judged, explanation: withFailedWrite(explanation, failed, judging.moment) };
 }
 
-/** Judges operations on an object that is known. */
+/** Checks operations against a known model. */
 export async function judgeOperations(
   model: Model,
   operations: readonly Operation[],
@@ -85,7 +89,10 @@ function fittedByNone({ call, message }: Unfit): JudgedHistory {
   };
 }
 
-/** Transactions on registers are judged register by register first: that is soon done, and a register without an order decides. */
+/**
+ * For transactions on registers, checks each register separately first. That is fast, and one
+ * non-linearizable register decides the verdict.
+ */
 async function judgeModel(
   model: Model,
   operations: readonly Operation[],
@@ -101,7 +108,10 @@ async function judgeModel(
   return { model, judgement: { ...together, keys: apart.keys, ms: apart.ms + together.ms } };
 }
 
-/** Why a queue out of order may be sound all the same: a history does not say whether an order was promised. */
+/**
+ * Returns the reason for an unknown verdict if an inferred queue is linearizable only as an unordered queue.
+ * A history does not record whether FIFO order was promised.
+ */
 async function doubtOfQueue(
   { model, isFitted, operations }: Interpreted,
   limits: JudgeLimits,
@@ -114,7 +124,10 @@ async function doubtOfQueue(
     : undefined;
 }
 
-/** A value that was read before anybody had put it there, if the whole history has an order that begins with it. */
+/**
+ * Returns a value that was read before it was written, if using it as the initial value makes the whole
+ * history linearizable.
+ */
 async function missingInitial(
   { model, operations }: Interpreted,
   telling: readonly Operation[],
@@ -151,7 +164,9 @@ function withInitial(explanation: Explanation, initial: Value): Explanation {
   };
 }
 
-/** A shell would take the quotes off, and a text would become a number. */
+/**
+ * Quotes an argument for the shell, which would otherwise strip its quotes and turn a string into a number.
+ */
 function inShell(text: string): string {
   return /^[\w.:+-]+$/.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`;
 }

@@ -1,4 +1,4 @@
-/** The calls of a history in a file, whichever tool wrote it. */
+/** Reads the calls of a history file in any supported format. */
 import { comparedUnequal } from '../../trace/exchange/history-line.ts';
 import type { HistoryOp } from '../../trace/exchange/history-line.ts';
 import { givenBy, readHistoryOps } from '../../trace/exchange/history-source.ts';
@@ -8,7 +8,7 @@ import { historyFormatOf } from '../../trace/exchange/recognition.ts';
 import type { HistoryFormat as ReadFormat } from '../../trace/model/exchange-formats.ts';
 import type { HistoryCall } from './history-call.ts';
 
-/** As `lab check-history` names them, and the names of imports. */
+/** Maps the format names of `quorum-lab check-history` to the format names of the importer. */
 const FORMATS = {
   jepsen: 'jepsen',
   edn: 'jepsen-edn',
@@ -19,7 +19,7 @@ const FORMATS = {
 export type HistoryFormat = keyof typeof FORMATS;
 export const HISTORY_FORMATS = Object.keys(FORMATS) as readonly HistoryFormat[];
 
-/** Each format in words, for the manual. */
+/** A description of each format, for the manual. */
 export const HISTORY_FORMAT_WORDS: Readonly<Record<HistoryFormat, string>> = {
   jepsen:
     'Jepsen’s log as text (`INFO jepsen.print - 3 :invoke :cas [1 2]`, of any version) or as lines of JSON; and its `history.txt`',
@@ -31,30 +31,32 @@ export const HISTORY_FORMAT_WORDS: Readonly<Record<HistoryFormat, string>> = {
 };
 
 export interface History {
-  /** In the order in which they began. */
+  /** The calls, in invocation order. */
   readonly calls: readonly HistoryCall[];
-  /** The file, or the first of several. */
+  /** The path of the history file, or of the first file if there are several. */
   readonly file: string;
-  /** A sentence that names the file taken, where a folder was given. */
+  /** If a folder was given, a sentence that says which file was read. */
   readonly taken: string | undefined;
-  /** Moments are nanoseconds, not numbers of lines. */
+  /** True if timestamps are nanoseconds rather than line numbers. */
   readonly isTimed: boolean;
 }
 
-/** More than a line holds. */
+/** An upper bound on the number of operations on one line. */
 const ON_LINE_MAX = 2 ** 21;
 
-/** The place of a call in its file, as a name and as a moment. */
+/** The position of a call in its file, as an id and as a timestamp. */
 interface Place {
   readonly id: string;
   readonly at: number;
 }
 
 /**
- * The order of the lines is that of real time. Moments are numbers of lines, and a little more for what stands further on in the same line; or
- * nanoseconds, where each line tells of a call and of its return.
- * @param named undefined: what the file shows to be
- * @throws ExchangeRefused that names file, line and remedy
+ * Reads a history from a file or folder. Line order is taken as real-time order: timestamps are line numbers,
+ * plus a small fraction for later operations on the same line. In formats where each line records both a call
+ * and its return, timestamps are nanoseconds.
+ *
+ * @param format If undefined, the format is detected from the contents.
+ * @throws ExchangeRefused with the file, the line and a suggested fix.
  */
 export function openHistory(named: string, format?: HistoryFormat): History {
   const { files, taken } = givenBy(named);
@@ -76,19 +78,22 @@ export function openHistory(named: string, format?: HistoryFormat): History {
   );
 }
 
-/** The calls alone. */
+/** Like {@link openHistory}, but returns only the calls. */
 export function readHistory(file: string, format?: HistoryFormat): readonly HistoryCall[] {
   return openHistory(file, format).calls;
 }
 
 class Reading {
-  /** A failure says that the call did not happen. In a log it may say that a compare-and-set found another value; elsewhere it says no more, as Knossos has it. */
+  /**
+   * True for text logs, in which a failure can mean that a compare-and-set found a different value. In other
+   * formats a failure means only that the call had no effect, as in Knossos.
+   */
   readonly #tellsUnequal: boolean;
   readonly #processes: ProcessOrder<Place>;
   readonly #calls: HistoryCall[] = [];
   #now = 0;
   #lastLine = 0;
-  /** Calls on that line. */
+  /** The number of calls seen on `#lastLine`. */
   #onLine = 0;
 
   constructor(file: string, tellsUnequal: boolean) {
@@ -96,7 +101,7 @@ class Reading {
     this.#processes = new ProcessOrder(file);
   }
 
-  /** @param place undefined: the one that the line gives it */
+  /** @param place If undefined, the position is derived from the line number. */
   take(op: HistoryOp, line: number, place?: Place): void {
     const at = place?.at ?? Math.max(line, this.#now + 1 / ON_LINE_MAX);
     this.#now = at;

@@ -1,4 +1,4 @@
-/** Transactions as Elle has them: lists of steps, `[[:r 9 nil] [:append 8 1]]`. */
+/** Parses transactions in Elle's format, which is a list of steps: `[[:r 9 nil] [:append 8 1]]`. */
 import type { Edn } from '../../trace/exchange/edn.ts';
 import { isTransaction, plain } from '../../trace/exchange/history-line.ts';
 import type { Step } from '../model/linearizability/operation.ts';
@@ -18,18 +18,25 @@ export function stepCallOf(f: Edn): Step['call'] | undefined {
   return Object.hasOwn(STEPS, name) ? STEPS[name] : undefined;
 }
 
-/** Tells a history of transactions by its values, whatever its calls are named. Transactions without steps have but their name. */
+/**
+ * True if the history contains transactions. They are recognised by their values, or by the name `txn` if
+ * they have no steps.
+ */
 export function isTransactional(calls: readonly HistoryCall[]): boolean {
   return calls.some(({ asked, f }) => isTransaction(asked) || f === 'txn');
 }
 
-/** With what was read, where that is known. */
+/** Returns the steps of a transaction, including the values read if the call succeeded. */
 export function stepsIn({ asked, gave, outcome }: HistoryCall): readonly (readonly Edn[])[] {
   if (outcome === 'ok' && isTransaction(gave)) return gave;
   return isTransaction(asked) ? asked : [];
 }
 
-/** @throws Unfit for one that is no transaction, or does what no model knows */
+/**
+ * Converts a call to the steps of a transaction.
+ *
+ * @throws Unfit if the call is not a transaction or contains an unsupported step.
+ */
 export function transactionOf(call: HistoryCall, isOfLists: boolean): readonly Step[] {
   const { asked, key: of, f } = call;
   if (!isTransaction(asked) && !(Array.isArray(asked) && asked.length === 0) && asked !== null)

@@ -1,12 +1,15 @@
-/** Values of a history as models compare them. */
+/** Converts the EDN values of a history to the primitive values that models compare. */
 import { canonicalEdn, EdnSet, Keyword, Numeral, readEdn } from '../../trace/exchange/edn.ts';
 import type { Edn } from '../../trace/exchange/edn.ts';
 import type { Value } from '../model/linearizability/operation.ts';
 
-/** Begins like the text of another value. */
+/** Matches a string that starts like the EDN text of another type of value. */
 const LIKE_ANOTHER = /^(?:[:"#[{(\\]|[+-]?\d|(?:nil|true|false)$)/;
 
-/** Composite values by their text. A string that could be taken for one stands in quotes, and so does a number in words. */
+/**
+ * Converts an EDN value to a comparable value. Composite values become their canonical text. A string that
+ * could be mistaken for such a text or for a number is quoted.
+ */
 export function valueOf(value: Edn): Value {
   if (value === null || typeof value === 'number' || typeof value === 'boolean') return value;
   if (typeof value === 'string') return LIKE_ANOTHER.test(value) ? canonicalEdn(value) : value;
@@ -14,20 +17,20 @@ export function valueOf(value: Edn): Value {
   return value instanceof Numeral ? value.text : canonicalEdn(value);
 }
 
-/** The elements of a list or set; undefined for what is none. Nothing counts as empty. */
+/** Returns the elements of a list or set, or undefined for other values. `nil` counts as empty. */
 export function elementsOf(value: Edn): readonly Value[] | undefined {
   if (value === null) return [];
   if (value instanceof EdnSet) return value.items.map(valueOf);
   return Array.isArray(value) ? value.map(valueOf) : undefined;
 }
 
-/** As somebody types it: a value of EDN, or a text without quotes. */
+/** Parses a value typed by the user: either an EDN value or an unquoted string. */
 export function parseValue(text: string): Value {
   try {
     const { value, end } = readEdn(text);
     if (text.slice(end).trim() === '') return valueOf(value);
   } catch {
-    // A text may begin like another value.
+    // An unquoted string may start like EDN without being valid EDN.
   }
   return valueOf(text);
 }

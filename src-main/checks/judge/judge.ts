@@ -1,4 +1,7 @@
-/** Judges whether a history is linearizable (Herlihy and Wing 1990): object by object, in threads, within a time and memory. */
+/**
+ * Checks whether a history is linearizable (Herlihy and Wing 1990). Objects are checked separately in worker
+ * threads, within time and memory limits.
+ */
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { Worker } from 'node:worker_threads';
@@ -8,7 +11,7 @@ import { searchOrder, type SearchResult, type SearchVerdict } from '../model/lin
 import type { SearchDone, SearchTask } from './search-messages.ts';
 
 export interface JudgeLimits {
-  /** In all. What is undecided then is unknown. */
+  /** The total time limit. Objects that are still undecided when it expires are reported as unknown. */
   readonly msMax: number;
   /** The size of each thread's cache of tried configurations. */
   readonly cacheBytesMax: number;
@@ -21,11 +24,14 @@ export const JUDGE_LIMITS: JudgeLimits = {
   threads: Math.max(1, Math.min(8, availableParallelism())),
 };
 
-/** Threads take longer to start than most histories to judge. */
+/**
+ * How long to search on the calling thread first. Most histories take less time to check than a worker takes
+ * to start.
+ */
 const AT_ONCE_MS = 100;
 
 export interface JudgedObject {
-  /** undefined for the only one of its history. */
+  /** Undefined if the history has only one object. */
   readonly key: string | undefined;
   readonly operations: readonly Operation[];
   readonly result: SearchResult;
@@ -36,13 +42,17 @@ export interface Judgement {
   readonly keys: number;
   readonly operations: number;
   readonly ms: number;
-  /** The first object that was found to have no order; else the first that is unknown. */
+  /** The object that decides the verdict: the first non-linearizable one, or else the first unknown one. */
   readonly telling: JudgedObject | undefined;
-  /** Why it is unknown, in words. */
+  /** A description of why the verdict is unknown. */
   readonly reason: string | undefined;
 }
 
-/** One object that has no order decides: the others are not waited for. @param tell hears how many objects of how many are judged */
+/**
+ * Checks the operations for linearizability. Returns as soon as one object is found to be non-linearizable.
+ *
+ * @param tell Receives the number of objects checked so far and the total.
+ */
 export async function judge(
   model: Model,
   operations: readonly Operation[],
@@ -76,7 +86,7 @@ export async function judge(
   };
 }
 
-/** The smallest, as many as are judged by then. */
+/** Checks objects on the calling thread, smallest first, until the deadline. */
 function searchAtOnce(
   model: Model,
   objects: readonly Omit<JudgedObject, 'result'>[],
@@ -95,7 +105,10 @@ function searchAtOnce(
   return judged;
 }
 
-/** Operations of different keys do not touch each other, whatever the model (locality, Herlihy and Wing §3.3). */
+/**
+ * Groups operations by key. Linearizability is a local property, so each key can be checked independently
+ * (Herlihy and Wing §3.3).
+ */
 function objectsOf(operations: readonly Operation[]): Omit<JudgedObject, 'result'>[] {
   const objects = new Map<string | undefined, Operation[]>();
   for (const operation of operations) {
@@ -161,7 +174,7 @@ function reasonOf({ key, result }: JudgedObject, { msMax, cacheBytesMax }: Judge
     : `${of} was not decided within ${msMax / 1000} s`;
 }
 
-/** Beside this file, in the sources as in a build. */
+/** Returns the path of the worker script, which is next to this file both in the sources and in a build. */
 function workerFile(): string {
   return path.join(
     import.meta.dirname,

@@ -1,14 +1,14 @@
-/** What the judge says to its worker threads, and what they answer. */
+/** The messages between the linearizability checker and its worker threads. */
 import type { Operation, Value } from '../model/linearizability/operation.ts';
 import type { SearchResult } from '../model/linearizability/search.ts';
 
 export interface SearchTask {
   readonly task: number;
   readonly model: string;
-  /** The value that its objects begin with, where somebody said so. */
+  /** The initial value of the object, if the user specified one. */
   readonly initial?: Value;
   readonly operations: readonly Operation[];
-  /** `Date.now()` at which it is to give up. */
+  /** The deadline of the search, as a `Date.now()` value. */
   readonly untilMs: number;
   readonly cacheBytesMax: number;
 }

@@ -1,4 +1,4 @@
-/** A thread that searches for orders, one object at a time. */
+/** The entry point of a worker thread that searches for linearizations, one object at a time. */
 import { parentPort } from 'node:worker_threads';
 import { modelOf } from '../model/linearizability/models/index.ts';
 import { searchOrder } from '../model/linearizability/search.ts';

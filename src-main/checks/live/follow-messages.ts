@@ -1,4 +1,4 @@
-/** What the lab and the process that checks a run while it goes on say to each other. */
+/** The messages between the lab and the process that checks a live run. */
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { NewFinding } from '../../trace/model/rows.ts';
 import type { ProtocolFacts } from '../model/rule.ts';
@@ -7,8 +7,9 @@ import type { RuleStanding } from './run-checks.ts';
 export interface FollowRequest {
   kind: 'follow';
   /**
-   * Spools of the run; read from the beginning, so that a process started again knows as much as the one before. Where only windows of the run
-   * are kept it is read from what is left of it, and what the one before found is all that is known of the rest.
+   * The run's spool folder. It is read from the beginning, so a restarted checker recovers its full state. If
+   * the run keeps only time windows, the checker reads what remains, and the findings of its predecessor are
+   * the only record of the rest.
    */
   spoolFolder: string;
   facts: ProtocolFacts;
@@ -16,22 +17,22 @@ export interface FollowRequest {
 
 export type ToFollower =
   | FollowRequest
-  /** Every source has ended: read the spools to their end, say `finished` and leave. */
+  /** All sources have ended. The checker reads the remaining events, sends `finished` and exits. */
   | { kind: 'finish' };
 
-/** How the rules stand, and how far behind the run that is. */
+/** The current status of every rule, and how far the checker lags behind the run. */
 export interface RunStanding {
   rules: readonly RuleStanding[];
-  /** On which clients have called. */
+  /** The number of keys that clients have accessed. */
   keys: number;
-  /** All that had happened by then, in the run's time, was looked at. */
+  /** All events up to this time in the run have been checked. */
   reachedNs: Nanoseconds;
   behindMs: number;
 }
 
 export type FromFollower =
-  /** Said every second at least, and sooner when something was found. */
+  /** Sent at least once per second, and sooner if there is a new finding. */
   | { kind: 'standing'; standing: RunStanding; findings: readonly NewFinding[] }
-  /** The last word. */
+  /** The last message before the checker exits. */
   | { kind: 'finished'; standing: RunStanding; findings: readonly NewFinding[] }
   | { kind: 'failed'; error: string };

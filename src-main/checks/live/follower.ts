@@ -1,10 +1,16 @@
-/** Follows a run while it goes on, and says how its rules stand. It only reads the spools: nobody waits for it, and it may be killed. */
+/**
+ * Checks a live run and reports the status of its rules. The checker only reads the spools, so it never
+ * blocks the run and can be killed safely.
+ */
 import { reasonOf } from '../../runtime/reason.ts';
 import type { FollowRequest, FromFollower, RunStanding } from './follow-messages.ts';
 import { RunChecks } from './run-checks.ts';
 import { SpooledEvents } from './spooled-events.ts';
 
-/** Between two looks at the spools. What happens is handed out two looks later; whoever is further behind than that looks again at once. */
+/**
+ * The interval between polls of the spools. An event becomes available two polls after it happens. If the
+ * checker lags by more than `BEHIND_MS`, it polls again immediately.
+ */
 const LOOK_MS = 150;
 const BEHIND_MS = 4 * LOOK_MS;
 const TELL_MS = 1_000;
@@ -17,7 +23,7 @@ export class Follower {
   #isEnding = false;
   #timer: NodeJS.Timeout | undefined;
 
-  /** @throws when the folder cannot be read */
+  /** @throws If the spool folder cannot be read. */
   constructor({ spoolFolder, facts }: FollowRequest, say: (message: FromFollower) => void) {
     this.#checks = new RunChecks(facts);
     this.#events = new SpooledEvents(spoolFolder, this.#checks);
@@ -25,7 +31,7 @@ export class Follower {
     this.#look();
   }
 
-  /** The sources have ended. */
+  /** Checks the remaining events and sends the final status. Call this after all sources have ended. */
   finish(): void {
     if (this.#isEnding) return;
     this.#isEnding = true;

@@ -1,4 +1,4 @@
-/** What the clients of a forked run find there, from the events in which it begins. */
+/** Reconstructs the initial key-value state of a forked run from the events that it inherited. */
 import type { TraceEvent } from '../../trace/model/events.ts';
 import { InheritedEntries } from '../../trace/inherited-entries.ts';
 import type { Operation } from '../model/linearizability/operation.ts';
@@ -16,7 +16,10 @@ export class FoundBefore {
     this.#entries?.feed(event);
   }
 
-  /** Once, when the first client calls. */
+  /**
+   * Returns operations that produce the inherited state. Call this when the first client operation starts;
+   * later calls return nothing.
+   */
   take(): Operation[] {
     const entries = this.#entries;
     this.#entries = undefined;

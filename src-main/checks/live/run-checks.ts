@@ -1,4 +1,7 @@
-/** Every rule over the events of a run as they come, and whether its clients saw one linearizable store. */
+/**
+ * Checks all rules, and the linearizability of the client history, incrementally as the events of a run
+ * arrive.
+ */
 import { FULL_COVERAGE, type Coverage } from '../../trace/model/coverage.ts';
 import type { EventKind, EventPayload, TraceEvent } from '../../trace/model/events.ts';
 import { eventId } from '../../trace/model/events.ts';
@@ -12,13 +15,13 @@ import { WindowedHistory, type HistoryFinding } from '../model/linearizability/w
 import { FoundBefore } from './found-before.ts';
 import type { Wanted } from './spooled-events.ts';
 
-/** How a rule stands; `rule` is one of the rule book, or `linearizability`. */
+/** The current status of a rule. `rule` is an id from {@link RULE_BOOK}, or `linearizability`. */
 export type RuleStanding = Omit<RuleReport, 'rule'> & { readonly rule: string };
 
 const WINDOW = { callsAtOnce: 1_000, callsMax: 50_000, openMax: 256 };
 const SEARCH_MS_MAX = 2_000;
 const SEARCH_BYTES_MAX = 64 * 1024 * 1024;
-/** Kept of findings about the clients' history; more of the same teach nothing. */
+/** The maximum number of linearizability findings to keep. Further findings add little. */
 const FINDINGS_MAX = 16;
 
 export class RunChecks implements Wanted {
@@ -67,13 +70,13 @@ export class RunChecks implements Wanted {
     }
   }
 
-  /** Nothing comes any more: what can only be said at the end is. */
+  /** Runs the checks that are only possible after the last event. */
   finish(): void {
     this.#checks.finish();
     this.#history.finish();
   }
 
-  /** How every rule stands. */
+  /** The current status of every rule. */
   get standings(): readonly RuleStanding[] {
     const { checked, violations } = this.#history;
     const doubt = this.#history.doubt ?? coverageDoubt(LINEARIZABILITY, this.#coverage, checked);
@@ -86,7 +89,7 @@ export class RunChecks implements Wanted {
     return this.#history.keys;
   }
 
-  /** What was found since it was asked last. */
+  /** Returns the findings that are new since the previous call. */
   takeFindings(): NewFinding[] {
     const found = [...this.#checks.findings.slice(this.#told), ...this.#historyFindings];
     this.#told = this.#checks.findings.length;
@@ -94,7 +97,7 @@ export class RunChecks implements Wanted {
     return found;
   }
 
-  /** Overlapping operations show a contradiction when the last of them returned. */
+  /** Records a linearizability finding at the time when the last of the contradicting operations returned. */
   #note({ text, calls }: HistoryFinding): void {
     if (this.#history.violations > FINDINGS_MAX) return;
     const seen = calls

@@ -1,14 +1,20 @@
-/** The events of a run from the spools of its processes while these write them, in order; what is missing is told as the recorder tells it. */
+/**
+ * Reads the events of a live run from its spools, in order. Missing events are reported as `gap` events, as
+ * the recorder does.
+ */
 import type { EventKind, EventPayload, Nanoseconds, TraceEvent } from '../../trace/model/events.ts';
 import { spoolFileName } from '../../trace/trace-messages.ts';
 import { toTraceEvent } from '../../trace/recorder/event-rows.ts';
 import { SpoolFolder } from '../../trace/recorder/spool-folder.ts';
 import type { SpooledEvent } from '../../trace/spool/reader.ts';
 
-/** Most events are looked at by nobody, and taking one apart costs more than reading it. */
+/**
+ * Selects the events to parse. Most events are irrelevant to the rules, and parsing an event costs more than
+ * reading it.
+ */
 export interface Wanted {
   readonly kinds: ReadonlySet<EventKind>;
-  /** The types of messages that are ever asked for. */
+  /** The message types that the rules inspect. */
   readonly evidence: readonly string[];
   wants(payload: EventPayload): boolean;
 }
@@ -18,9 +24,11 @@ const KIND = '{"kind":"';
 export class SpooledEvents {
   readonly #spools: SpoolFolder;
   readonly #wanted: Wanted;
-  /** The types of messages that the rules need, as an event spells them. */
+  /** The message types that the rules inspect, as JSON strings. */
   readonly #evidence: readonly string[];
-  /** Incarnation, by the name of its first spool file -> time of the newest event handed out. */
+  /**
+   * The time of the latest event returned for each incarnation, keyed by the name of its first spool file.
+   */
   readonly #newestNs = new Map<string, Nanoseconds>();
   #gaps = 0;
 
@@ -34,12 +42,12 @@ export class SpooledEvents {
     return this.#spools.behindNs;
   }
 
-  /** All that had happened by then has been told. */
+  /** All events up to this time have been returned. */
   get reachedNs(): Nanoseconds {
     return this.#spools.reachedNs;
   }
 
-  /** What can be told by now; `all`: the sources have ended. */
+  /** Returns the events that are ready. Set `all` once the sources have ended. */
   round(all: boolean): { events: TraceEvent[]; caughtUp: boolean } {
     const { events: spooled, progress, caughtUp } = this.#spools.round(all);
     const events: TraceEvent[] = [];
@@ -52,7 +60,10 @@ export class SpooledEvents {
     return { events: events.filter((event) => this.#wanted.wants(event)), caughtUp };
   }
 
-  /** Once everything was read: what cannot be read any more. */
+  /**
+   * Closes the spools and returns a gap for each one whose end is damaged. Call this after everything has
+   * been read.
+   */
   end(): TraceEvent[] {
     const gaps = this.#spools.damagedEnds().map(({ source, incarnation, nextSeq }) => {
       return this.#gap(source, incarnation, nextSeq, nextSeq);
@@ -61,7 +72,7 @@ export class SpooledEvents {
     return gaps;
   }
 
-  /** Before it is taken apart. */
+  /** Filters an event by its raw JSON, before it is parsed. */
   #isWanted(json: string): boolean {
     const kind = kindOf(json);
     if (kind === undefined) return true;
@@ -70,7 +81,10 @@ export class SpooledEvents {
     );
   }
 
-  /** The gap before an event of this batch stands at the time of its source's event before that. */
+  /**
+   * Creates the gap that precedes an event. The gap gets the timestamp of the previous event from the same
+   * source.
+   */
   #missing({ source, incarnation, seq, missing }: SpooledEvent, batch: readonly SpooledEvent[]): TraceEvent {
     const before = batch.findLast(
       (event) => event.source === source && event.incarnation === incarnation && event.seq < seq,
@@ -91,7 +105,7 @@ export class SpooledEvents {
   }
 }
 
-/** The kind with which a payload begins; undefined where it begins with something else. */
+/** Returns the kind of a JSON payload, or undefined if `kind` is not its first field. */
 function kindOf(json: string): EventKind | undefined {
   if (!json.startsWith(KIND)) return undefined;
   return json.slice(KIND.length, json.indexOf('"', KIND.length)) as EventKind;

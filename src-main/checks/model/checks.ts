@@ -1,6 +1,6 @@
 /**
- * The invariants of a protocol as streaming checks over a trace: feed it the events of a run, live, simulated or saved, and it says which
- * rules hold. Pure.
+ * Checks the invariants of a protocol over a stream of events from a live, simulated or saved run, and
+ * reports which rules hold. Performs no I/O.
  */
 import { FULL_COVERAGE, type Coverage } from '../../trace/model/coverage.ts';
 import type {
@@ -30,21 +30,26 @@ import type { Staleness } from './staleness.ts';
 
 export interface ChecksOptions {
   readonly facts: ProtocolFacts;
-  /** Rules to look at; absent: all that the facts promise, and `liveness` once a stable phase is named. */
+  /**
+   * The rules to check. The default is every rule that applies to `facts`, plus `liveness` once a stable
+   * phase is declared.
+   */
   readonly rules?: readonly RuleId[];
 }
 
-/** unknown: it was not broken as far as could be seen, and not everything could be. It is never a pass. */
+/**
+ * `unknown` means that no violation was found, but the evidence was incomplete. It never counts as a pass.
+ */
 export type Verdict = 'holds' | 'violated' | 'unknown';
 
 export interface RuleReport {
   readonly rule: RuleId;
   readonly verdict: Verdict;
-  /** How often it compared something: a rule that compared nothing holds, and is shown as not exercised. */
+  /** The number of comparisons made. A rule that made none holds, and is shown as not exercised. */
   readonly checked: number;
-  /** How often it was broken; of many, only the first are among the findings. */
+  /** The number of violations. If there are many, only the first few are kept as findings. */
   readonly violations: number;
-  /** Of `acknowledged-never-lost`, if it is violated: how many different writes were lost. */
+  /** The number of distinct writes that were lost. Set only if `acknowledged-never-lost` is violated. */
   readonly lostWrites?: number;
   /** Why the verdict is unknown. */
   readonly reason?: string;
@@ -52,7 +57,7 @@ export interface RuleReport {
 
 type Handler = (event: EventPayload, at: EventHead) => void;
 
-/** @throws RangeError when a rule is asked for that the facts do not promise */
+/** @throws RangeError if a requested rule does not apply to the given facts. */
 export function createChecks(options: ChecksOptions): Checks {
   return new Checks(options);
 }
@@ -66,9 +71,9 @@ export class Checks {
   readonly #liveness: Liveness;
   readonly #livenessWanted: boolean;
   readonly #handlers: ReadonlyMap<EventKind, readonly Handler[]>;
-  /** The kinds of events that any rule looks at; all others may be kept from it. */
+  /** The event kinds that at least one rule inspects. Other kinds need not be fed. */
   readonly kinds: ReadonlySet<EventKind>;
-  /** The types of messages that any rule looks at. */
+  /** The message types that at least one rule inspects. */
   readonly evidence: readonly string[];
   #finished = false;
 
@@ -89,33 +94,38 @@ export class Checks {
     const { cluster, sequence, created, coverage } = this.#watch;
     this.#judged = this.#rules.filter(({ id }) => missingEvidence(id, coverage) === undefined);
     const followed = new Set(this.#judged.flatMap(({ follows = [] }) => follows));
-    // What is folded comes first: rules see the state with the event in it.
+    // The shared state is updated first, so rules see a state that includes the current event.
     this.#handlers = tableOf([cluster, sequence, created, ...followed, ...this.#judged].map(({ on }) => on));
     this.kinds = new Set<EventKind>([...this.#handlers.keys(), 'gap']);
   }
 
-  /** In the order in which the events broke the rules. */
+  /** The findings, in the order in which the violations occurred. */
   get findings(): readonly Finding[] {
     return this.#watch.findings.all;
   }
 
-  /** How old answers to stale reads were; null where there were none. */
+  /** Staleness statistics for stale reads, or null if there were no stale reads. */
   get staleness(): Staleness | null {
     return this.#staleReads.log.staleness;
   }
 
-  /** Whether any rule looks at such an event. Cheaper than feeding it, where the event would first have to be made. */
+  /**
+   * True if any rule inspects this event. Callers can use this to avoid building events that no rule needs.
+   */
   wants(payload: EventPayload): boolean {
     if (!this.kinds.has(payload.kind)) return false;
     return payload.kind !== 'send' || this.evidence.includes(payload.type);
   }
 
-  /** In the order of (atNs, source, incarnation, seq), or in the order in which it happened. */
+  /**
+   * Processes one event. Events must arrive in (atNs, source, incarnation, seq) order, or in the order in
+   * which they happened.
+   */
   feed(event: TraceEvent): void {
     this.feedParts(event, event);
   }
 
-  /** The same, for those that have not joined what happened with where and when. */
+  /** Like {@link feed}, for callers that have the payload and the header as separate objects. */
   feedParts(event: EventPayload, at: EventHead): void {
     const watch = this.#watch;
     if (watch.unsettled.length > 0 && at.atNs > (watch.lastEvent?.atNs ?? 0)) watch.settle();
@@ -125,12 +135,16 @@ export class Checks {
     if (event.kind === 'gap') this.#miss(event.of, event.fromSeq, event.toSeq);
   }
 
-  /** Before the first event of the phase is fed. */
+  /** Declares a stable phase. Call this before feeding the first event of the phase. */
   stablePhase(phase: StablePhase): void {
     this.#liveness.begin(phase);
   }
 
-  /** The run is over. @param endNs until when it was watched; absent: until the last event */
+  /**
+   * Runs the end-of-run checks.
+   *
+   * @param endNs The time until which the run was observed. The default is the time of the last event.
+   */
   finish(endNs?: Nanoseconds): void {
     if (this.#finished) return;
     this.#finished = true;
@@ -141,7 +155,7 @@ export class Checks {
     }
   }
 
-  /** How every rule in play stands. Before `finish` the word on what is judged at the end is not spoken yet. */
+  /** The status of every active rule. End-of-run checks are included only after `finish`. */
   get reports(): readonly RuleReport[] {
     return this.#rules.filter((rule) => this.#isInPlay(rule)).map((rule) => this.#report(rule));
   }
@@ -159,7 +173,7 @@ export class Checks {
     return { rule: id, verdict: 'holds', checked, violations };
   }
 
-  /** What was not recorded may have broken any rule that listens to its source. */
+  /** Handles a gap: the missing events could have violated any rule that depends on their source. */
   #miss(source: string, fromSeq: number, toSeq: number): void {
     if (source === 'lab' || source === 'recorder') return;
     const clients = source === 'load';
@@ -208,12 +222,12 @@ class Watched implements Watch {
   }
 }
 
-/** The handlers that are called for each kind of event. */
+/** Groups the handlers by event kind. */
 function tableOf(all: readonly Handlers[]): Map<EventKind, Handler[]> {
   const table = new Map<EventKind, Handler[]>();
   for (const on of all) {
     for (const kind of Object.keys(on) as EventKind[]) {
-      // The table hands each handler events of its own kind alone.
+      // The cast is safe because each handler only receives events of its own kind.
       const handler = on[kind] as Handler | undefined;
       if (handler === undefined) continue;
       const handlers = table.get(kind);

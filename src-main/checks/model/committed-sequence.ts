@@ -1,4 +1,7 @@
-/** The one sequence of entries that a cluster commits, as it grows: the term of each, who committed it first, and who contradicts. */
+/**
+ * Tracks the sequence of entries that a cluster commits: the term of each entry, the event that first
+ * committed it, and any conflicting commits.
+ */
 import type { LogIndex, Term } from '../../consensus/replica.ts';
 import type { KnownNodes } from './known-nodes.ts';
 import type { EventRef } from './finding.ts';
@@ -10,33 +13,36 @@ import type { PayloadOf, Handlers } from './rule.ts';
 /** Two different entries committed at one index. */
 export interface Conflict {
   readonly index: LogIndex;
-  /** The term of the entry that was committed first, and that of the other one. */
+  /** The term of the entry that was committed first. `otherTerm` is the term of the conflicting entry. */
   readonly term: Term;
   readonly otherTerm: Term;
-  /** How far the other was committed along with it. */
+  /** The commit index that the conflicting commit advanced to. */
   readonly to: LogIndex;
   readonly other: EventRef;
 }
 
-/** Which commit brought the entries up to `to`, from where the one before it ends. */
+/** A commit event that extended the sequence from the end of the previous extension up to `to`. */
 interface Extension {
   readonly to: LogIndex;
   readonly by: EventRef;
 }
 
-/** Extensions remembered at least. */
+/** The minimum number of recent extensions to keep. */
 const EXTENSIONS_MAX = 32_768;
 
 export class CommittedSequence {
   readonly #cluster: KnownNodes;
   readonly #terms = new LogRuns();
   #extensions: Extension[] = [];
-  /** Index of the last entry whose committer is forgotten. */
+  /** The index of the last entry whose commit event has been discarded. */
   #forgottenTo: LogIndex = 0;
   readonly conflicts: Conflict[] = [];
-  /** Somebody committed what cannot be told, because its log is not known. */
+  /** True if a node committed entries that could not be identified because its log is unknown. */
   hasMissed = false;
-  /** Entries that changed nothing because their session had applied the operation before. */
+  /**
+   * The indexes of duplicate entries, which were skipped because their session had already applied the
+   * operation.
+   */
   readonly skipped = new Set<LogIndex>();
 
   constructor(cluster: KnownNodes) {
@@ -54,12 +60,15 @@ export class CommittedSequence {
     return this.#terms.lastIndex;
   }
 
-  /** `UNKNOWN_TERM` where nobody said, `NO_ENTRY` where nothing is committed yet. */
+  /**
+   * Returns the term at an index: `UNKNOWN_TERM` if it was not recorded, `NO_ENTRY` if the index is not
+   * committed yet.
+   */
   termAt(index: LogIndex): Term {
     return this.#terms.termAt(index);
   }
 
-  /** The event that committed the entry first. */
+  /** Returns the event that first committed the entry. */
   committedBy(index: LogIndex): EventRef | undefined {
     if (index <= this.#forgottenTo) return undefined;
     let low = 0;
@@ -72,7 +81,10 @@ export class CommittedSequence {
     return this.#extensions[low]?.by;
   }
 
-  /** The event that committed the first entry behind this one, or the first that is remembered. */
+  /**
+   * Returns the event that committed the entry after `index`, or the oldest retained commit if that one was
+   * discarded.
+   */
   committedAfter(index: LogIndex): EventRef | undefined {
     return this.committedBy(Math.max(index, this.#forgottenTo) + 1);
   }

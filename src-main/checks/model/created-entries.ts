@@ -1,4 +1,4 @@
-/** What the entries of the log hold, as the leaders that created them said. Pure. */
+/** Tracks the contents of log entries, as reported by the leaders that created them. */
 import type { LogIndex, OperationId, Term } from '../../consensus/replica.ts';
 import type { EventRef } from './finding.ts';
 import type { EventHead } from '../../trace/model/events.ts';
@@ -10,7 +10,7 @@ export interface CreatedEntry {
   readonly data: string;
 }
 
-/** Entries that were created at once. */
+/** A batch of entries created by one event. */
 export interface Creation {
   readonly first: LogIndex;
   readonly last: LogIndex;
@@ -19,16 +19,17 @@ export interface Creation {
   readonly by: EventRef;
 }
 
-/** Entries remembered at least. */
+/** The minimum number of recent entries to keep. */
 const ENTRIES_MAX = 32_768;
 
 /**
- * By index and term, which name one entry for ever: only the leader of a term, or of a ballot, creates entries in it (Raft §5.3). The texts
- * are those of the events; of a long run only the newest are kept.
+ * Stores entries by index and term. That pair identifies an entry permanently, because only the leader of a
+ * term or ballot creates entries in it (Raft §5.3). The data comes from the events. In a long run only the
+ * newest entries are kept.
  */
 export class CreatedEntries {
   readonly #byTerm = new Map<Term, Creation[]>();
-  /** Entries that hold a configuration, in the order of their creation. */
+  /** The configuration entries, in creation order. */
   readonly configurations: { readonly index: LogIndex; readonly term: Term; readonly by: EventRef }[] = [];
   readonly #max: number;
   #count = 0;
@@ -44,7 +45,7 @@ export class CreatedEntries {
     inherited: (event, at) => this.#take(event, at),
   };
 
-  /** The creation that brought this entry. */
+  /** Returns the batch that contains this entry. */
   creationOf(index: LogIndex, term: Term): Creation | undefined {
     const creations = this.#byTerm.get(term);
     if (creations === undefined) return undefined;
@@ -94,7 +95,10 @@ export class CreatedEntries {
   }
 }
 
-/** A client's command has an id, and a no-op says nothing: what is left is the protocol's own. */
+/**
+ * True for a configuration entry. Client commands have an id and no-ops have no data, so any other entry is a
+ * configuration.
+ */
 export function isConfiguration(entry: CreatedEntry | undefined): boolean {
   return entry !== undefined && entry.id === undefined && entry.data !== '';
 }

@@ -1,31 +1,31 @@
-/** What a check reports, and how it points at events without holding on to them. */
+/** Findings, and lightweight references to the events that they cite. */
 import { eventId } from '../../trace/model/events.ts';
 import type { EventHead, EventId, Nanoseconds } from '../../trace/model/events.ts';
 import type { ProtocolId } from '../../consensus/protocols.ts';
 import { ruleIn } from './rule-book.ts';
 import type { RuleId } from './rule-book.ts';
 
-/** A rule that was broken: where, and the events that show it. */
+/** A rule violation, with the events that prove it. */
 export interface Finding {
   readonly rule: RuleId;
   readonly atNs: Nanoseconds;
-  /** The event with which it shows. */
+  /** The event at which the violation becomes visible. */
   readonly event: EventId;
-  /** One plain sentence with the numbers and the source of the rule. */
+  /** One sentence that describes the violation and cites the source of the rule. */
   readonly text: string;
-  /** The events that contradict each other, `event` last. */
+  /** The events that contradict each other, ending with `event`. */
   readonly events: readonly EventId[];
 }
 
-/** Enough to name an event and to say when it was. */
+/** The identity and timestamp of an event. */
 export type EventRef = Pick<EventHead, 'source' | 'incarnation' | 'seq' | 'atNs'>;
 
-/** Copied, so that what keeps it does not keep the whole event. */
+/** Copies the identifying fields, so that holding the reference does not retain the whole event. */
 export function refOf({ source, incarnation, seq, atNs }: EventHead): EventRef {
   return { source, incarnation, seq, atNs };
 }
 
-/** Findings of one rule that are kept; more of the same teach nothing. */
+/** The maximum number of findings to keep per rule. Further findings add little. */
 const FINDINGS_MAX = 16;
 
 export class Findings {
@@ -37,12 +37,17 @@ export class Findings {
     this.#protocol = protocol;
   }
 
-  /** How often the rule was broken, those not kept included. */
+  /** Returns the number of violations of a rule, including those not kept as findings. */
   count(rule: RuleId): number {
     return this.#counts.get(rule) ?? 0;
   }
 
-  /** @param sentence without the full stop; @param others the events that `at` contradicts */
+  /**
+   * Records a violation.
+   *
+   * @param sentence The description, without a final full stop.
+   * @param others The events that `at` contradicts.
+   */
   report(rule: RuleId, sentence: string, at: EventRef, others: readonly (EventRef | undefined)[]): void {
     const count = this.count(rule) + 1;
     this.#counts.set(rule, count);

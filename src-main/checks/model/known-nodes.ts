@@ -1,4 +1,4 @@
-/** What every node is known to be and to hold, folded from its events: role, commit index, configuration, log and disk. */
+/** Tracks the state of every node from its events: role, commit index, configuration, log and disk. */
 import type { Configuration, LogIndex, NodeId, Role, StorageId, Term } from '../../consensus/replica.ts';
 import type { EventHead } from '../../trace/model/events.ts';
 import type { EventRef } from './finding.ts';
@@ -8,36 +8,41 @@ import type { PayloadOf, Handlers } from './rule.ts';
 
 export interface NodeFacts {
   readonly id: NodeId;
-  /** Its start was seen, and nothing of what it said since is missing. */
+  /** True if the node's start was recorded and none of its later events are missing. */
   known: boolean;
   incarnation: number;
   role: Role;
-  /** In which it has that role. */
+  /** The term in which the node has this role. */
   term: Term;
-  /** Where it took that role. */
+  /** The event at which the node entered this role. */
   roleSince: EventRef | undefined;
   commit: LogIndex;
-  /** In force (Raft §6: the newest in the log), and the one that was before, each with what brought it. */
+  /**
+   * The active configuration (the latest in the log, Raft §6). The next fields hold the previous one and the
+   * events that introduced each.
+   */
   configuration: Configuration | undefined;
   configurationSince: EventRef | undefined;
   formerConfiguration: Configuration | undefined;
   formerConfigurationSince: EventRef | undefined;
   storageId: StorageId | undefined;
-  /** As the replica has it in memory. */
+  /** The replica's in-memory log. */
   readonly log: LogRuns;
-  /** Entries that the last append replaced without a word. */
+  /** The number of entries that the last append overwrote without a truncate event. */
   overwritten: number;
-  /** As it is synced. */
+  /** The log as synced to disk. */
   readonly disk: LogRuns;
-  /** A recording from elsewhere tells what a disk holds only by what its node answers: false until it has. */
+  /**
+   * False until the disk contents are known. An external trace reveals them only through the node's replies.
+   */
   isDiskTold: boolean;
-  /** What said so last. */
+  /** The latest event that reported the disk contents. */
   syncedBy: EventRef | undefined;
-  /** What was synced on a disk that it has no more. */
+  /** The synced log on the node's previous disk, if the disk was replaced. */
   formerDisk: LogRuns | undefined;
-  /** What the disk will hold once the write under way is synced. */
+  /** The log that the disk will hold once the write in progress is synced. */
   readonly writing: LogRuns;
-  /** Version of `log` when that write began; -1 while there is none. */
+  /** The version of `log` when the write in progress began, or -1 if there is none. */
   writingVersion: number;
 }
 
@@ -68,13 +73,13 @@ export class KnownNodes {
     'persist-completed': (event, at) => {
       const node = this.node(at.source);
       node.syncedBy = refOf(at);
-      // An answer may show a vote only.
+      // A reply may prove only that a vote was persisted, and reveal nothing about the log.
       node.isDiskTold ||= event.untold === undefined || event.lastIndex > node.disk.lastIndex;
       this.#written(node, event.lastIndex);
     },
     gap: (event) => {
       const node = this.#nodes.get(event.of);
-      // A later incarnation has told anew what it found.
+      // A gap in an earlier incarnation does not matter, because each start reports the full state again.
       if (node?.incarnation === event.ofIncarnation) node.known = false;
     },
   };
@@ -96,7 +101,7 @@ export class KnownNodes {
     return node;
   }
 
-  /** The disk says what is left after the restart: what was not synced may be gone. */
+  /** Resets the node to the state that it read from disk. Unsynced data may be lost in a restart. */
   #start(event: PayloadOf<'node-started'>, at: EventHead): void {
     const node = this.node(at.source);
     const { storageId, snapshot, configuration } = event;
@@ -144,13 +149,13 @@ export class KnownNodes {
     node.configurationSince = refOf(at);
   }
 
-  /** One transaction makes everything durable that was decided before it began. */
+  /** Starts a write. One transaction persists all changes that were made before it began. */
   #write(node: NodeFacts): void {
     node.writing.copy(node.log);
     node.writingVersion = node.log.version;
   }
 
-  /** @param lastIndex where the log on the disk ends, as the disk says; of compacted entries it need not know */
+  /** @param lastIndex The last log index that the disk reports. It may exclude compacted entries. */
   #written(node: NodeFacts, lastIndex: LogIndex): void {
     const { log, disk, writing, writingVersion } = node;
     const began = writingVersion !== -1;
@@ -158,7 +163,7 @@ export class KnownNodes {
     node.writingVersion = -1;
     const end = Math.max(lastIndex, disk.startIndex);
     if (end >= disk.lastIndex) return;
-    // Less than was asked for: the log lost its end without a word.
+    // The disk holds fewer entries than were written, so the log silently lost its tail.
     disk.truncate(end + 1);
     if (began && log.version === writingVersion) log.truncate(end + 1);
   }

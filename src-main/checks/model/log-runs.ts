@@ -1,23 +1,26 @@
-/** A log as runs of equal term: all that is needed to say whether it holds an entry. Pure. */
+/**
+ * A log stored as runs of entries with the same term, which is enough to determine whether it contains an
+ * entry.
+ */
 import type { ChainHash, LogIndex, Term } from '../../consensus/replica.ts';
 import type { TermRun } from '../../consensus/status.ts';
 
-/** The term of an entry of which nothing is known but that it is, or was before a compaction, in the log. */
+/** The term of an entry that is in the log, or was before a compaction, but whose term is not known. */
 export const UNKNOWN_TERM: Term = 0;
-/** A trace from elsewhere has no chain hashes; no log with an entry in it has this one. */
+/** The placeholder hash in external traces, which have no chain hashes. No non-empty log has this hash. */
 export const UNKNOWN_HASH: ChainHash = 0;
-/** The term of an entry that the log does not have. */
+/** The term returned for an entry that is not in the log. */
 export const NO_ENTRY: Term = -1;
 
 /**
- * Entries up to `startIndex` are compacted and count as held. Flat arrays, because a copy is made for every write to a
- * disk.
+ * Entries up to `startIndex` are compacted and count as present. The runs are stored in flat arrays because
+ * the log is copied for every disk write.
  */
 export class LogRuns {
   startIndex: LogIndex = 0;
   startTerm: Term = UNKNOWN_TERM;
   lastIndex: LogIndex = 0;
-  /** Counts changes. */
+  /** Incremented on every change. */
   version = 0;
   readonly #firsts: LogIndex[] = [];
   readonly #terms: Term[] = [];
@@ -28,20 +31,20 @@ export class LogRuns {
     return this.#terms[this.#find(index)] ?? UNKNOWN_TERM;
   }
 
-  /** Whether the entry `index` of `term` is in this log, or was before a compaction. */
+  /** True if the log contains the entry with this index and term, or did before a compaction. */
   holds(index: LogIndex, term: Term): boolean {
     const found = this.termAt(index);
     return found === term || found === UNKNOWN_TERM || (term === UNKNOWN_TERM && found !== NO_ENTRY);
   }
 
-  /** The last entry of the run that `index` stands in. */
+  /** Returns the last index of the run that contains `index`. */
   runEndAt(index: LogIndex): LogIndex {
     if (index <= this.startIndex) return index === this.startIndex ? index : this.startIndex - 1;
     const next = this.#firsts[this.#find(index) + 1];
     return next === undefined ? this.lastIndex : next - 1;
   }
 
-  /** @returns how many entries stood where these stand now */
+  /** Appends entries, first truncating the log at `first`. Returns the number of entries removed. */
   append(first: LogIndex, last: LogIndex, term: Term): number {
     const overwritten = Math.max(0, this.lastIndex - first + 1);
     if (overwritten > 0) this.truncate(first);
@@ -52,7 +55,10 @@ export class LogRuns {
     return overwritten;
   }
 
-  /** Entries take the place of whatever stands there, and of nothing else; what they leave out before them is a hole. */
+  /**
+   * Overwrites exactly the given range and keeps later entries. Writing beyond the end of the log leaves a
+   * hole.
+   */
   write(first: LogIndex, last: LogIndex, term: Term): void {
     const from = Math.max(first, this.startIndex + 1);
     if (from > last) return;
@@ -79,7 +85,7 @@ export class LogRuns {
     this.lastIndex = Math.max(end, last);
   }
 
-  /** Removes everything from `first` on. */
+  /** Removes the entry at `first` and all later entries. */
   truncate(first: LogIndex): void {
     if (first > this.lastIndex) return;
     this.version++;
@@ -90,7 +96,7 @@ export class LogRuns {
     this.lastIndex = Math.max(first - 1, this.startIndex);
   }
 
-  /** Removes everything up to `to`, which becomes the start. */
+  /** Removes all entries up to `to`, which becomes the new `startIndex`. */
   compact(to: LogIndex, term: Term): void {
     if (to <= this.startIndex) return;
     if (to >= this.lastIndex) {
@@ -106,7 +112,7 @@ export class LogRuns {
     this.version++;
   }
 
-  /** Empties the log, which then begins behind `index`. */
+  /** Empties the log. The next entry will be `index + 1`. */
   restart(index: LogIndex, term: Term): void {
     this.#firsts.length = 0;
     this.#terms.length = 0;
@@ -137,7 +143,10 @@ export class LogRuns {
     this.#terms.push(term);
   }
 
-  /** The place of the run of `index`, which lies behind the start; mostly the last one. */
+  /**
+   * Returns the position of the run that contains `index`, which must be greater than `startIndex`. This is
+   * usually the last run.
+   */
   #find(index: LogIndex): number {
     let high = this.#firsts.length - 1;
     if ((this.#firsts[high] ?? 0) <= index) return high;
@@ -151,7 +160,10 @@ export class LogRuns {
   }
 }
 
-/** The first entry from `from` to `to` that both logs know and that is of another term in each; undefined if there is none. */
+/**
+ * Returns the first index in the range at which both logs have a known term and the terms differ, or
+ * undefined if there is none.
+ */
 export function firstDifference(
   left: LogRuns,
   right: LogRuns,
@@ -169,7 +181,7 @@ export function firstDifference(
   return undefined;
 }
 
-/** A log given as runs, as `node-started` gives it. */
+/** Loads a log from the term runs of a `node-started` event. */
 export function loadRuns(
   log: LogRuns,
   runs: readonly TermRun[],
@@ -178,7 +190,7 @@ export function loadRuns(
 ): void {
   const first = runs[0]?.first;
   if (runs[0]?.ballot !== undefined) {
-    // The log may begin with a hole, but no hole lies among applied slots.
+    // The log may begin with a hole, but applied slots never contain one.
     log.restart(Math.min(runs[0].first - 1, applied), UNKNOWN_TERM);
     for (const run of runs) log.write(run.first, run.last, run.term);
     return;

@@ -1,4 +1,4 @@
-/** Which rules each protocol promises to keep. */
+/** The rules that apply to each protocol. */
 import type { ProtocolId } from '../../consensus/protocols.ts';
 import { AcknowledgedNeverLost } from './replicated-log/acknowledged-never-lost.ts';
 import { CommittedIsDurable } from './raft/committed-is-durable.ts';
@@ -22,9 +22,12 @@ import type { ReplayedValues } from './replayed-values.ts';
 import type { Rule, Watch } from './rule.ts';
 
 export interface ProtocolRules {
-  /** Rules on what nodes do; stale reads and liveness are asked of every protocol. */
+  /**
+   * Creates the protocol's safety rules. The stale-read and liveness rules apply to every protocol and are
+   * not included.
+   */
   safety(watch: Watch, values: ReplayedValues): readonly Rule[];
-  /** The types of messages that prove something; all others need not be fed. */
+  /** The message types that the rules use as evidence. Other messages need not be fed. */
   readonly evidence: readonly string[];
 }
 

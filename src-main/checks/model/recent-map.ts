@@ -1,9 +1,12 @@
-/** Entries remembered at least; a run of millions of entries must not fill the memory. */
+/**
+ * The minimum number of entries to keep. The map is bounded so that a run with millions of entries cannot
+ * exhaust memory.
+ */
 const REMEMBERED_MIN = 32_768;
 
 /**
- * A map that remembers at least so many of the entries set last, and not more than twice as many. Two generations, because a
- * JavaScript map whose oldest entry is deleted again and again grows slower with each.
+ * A map that keeps at least `min` and at most `2 * min` of the most recently set entries. It uses two
+ * generations because a JavaScript `Map` slows down when its oldest entry is deleted repeatedly.
  */
 export class RecentMap<K, V> {
   #recent = new Map<K, V>();
@@ -11,7 +14,7 @@ export class RecentMap<K, V> {
   readonly #min: number;
   readonly #forget: ((value: V) => void) | undefined;
 
-  /** @param forget hears of what is dropped */
+  /** @param forget Called with each evicted value. */
   constructor(forget?: (value: V) => void, min = REMEMBERED_MIN) {
     this.#forget = forget;
     this.#min = min;
@@ -26,7 +29,7 @@ export class RecentMap<K, V> {
     this.#recent.set(key, value);
   }
 
-  /** Each key's newest value, the oldest first. */
+  /** Yields the latest value of each key, oldest first. */
   *values(): Generator<V> {
     for (const [key, value] of this.#older) if (!this.#recent.has(key)) yield value;
     yield* this.#recent.values();

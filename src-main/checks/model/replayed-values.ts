@@ -1,4 +1,4 @@
-/** What each key held at each index of the committed sequence, replayed from the commands as far as they are known. Pure. */
+/** Computes the value of each key at each index of the committed sequence by replaying the known commands. */
 import { applyCommand } from '../../consensus/kv/apply.ts';
 import { decodeCommand, isBadCommand } from '../../consensus/kv/command.ts';
 import type { KeyCommand } from '../../consensus/kv/command.ts';
@@ -9,26 +9,26 @@ import { UNKNOWN_TERM } from './log-runs.ts';
 import { RecentMap } from './recent-map.ts';
 import type { Watch } from './rule.ts';
 
-/** undefined: not known; null: nothing. */
+/** Undefined means that the value is unknown, and null that the key does not exist. */
 type Value = string | null | undefined;
 
-/** Ascending by index. */
+/** The versions of a key, in ascending index order. */
 interface Versions {
   readonly indexes: LogIndex[];
   readonly values: Value[];
 }
 
-/** Versions of a key remembered at least. */
+/** The minimum number of versions to keep per key. */
 const VERSIONS_MAX = 256;
 
 export class ReplayedValues {
   readonly #sequence: CommittedSequence;
   readonly #created: CreatedEntries;
   readonly #sessions: boolean;
-  /** Where an operation stands first. */
+  /** The index at which each operation first appears. */
   readonly #operations = new RecentMap<OperationId, LogIndex>();
   #keys = new Map<string, Versions>();
-  /** An entry that could have written any key and is not known; 0 while all are. */
+  /** The index of the latest unknown entry, which could have written any key. 0 if all entries are known. */
   #blindAt: LogIndex = 0;
   #replayed: LogIndex = 0;
 
@@ -38,14 +38,20 @@ export class ReplayedValues {
     this.#sessions = facts.clientSessions;
   }
 
-  /** Whether the operation `id` stands at `index` for the second time, and gave what it gave the first time. */
+  /**
+   * True if the entry at `index` is a duplicate of operation `id`, and therefore returned the original
+   * result.
+   */
   isRepeated(id: OperationId, index: LogIndex): boolean {
     if (this.#sequence.skipped.has(index)) return true;
     const first = this.#operations.get(id);
     return this.#sessions && first !== undefined && first < index;
   }
 
-  /** What `key` held once everything up to `index`, which is applied, had been applied. */
+  /**
+   * Returns the value of `key` after all entries up to `index` were applied. The entry at `index` must have
+   * been applied.
+   */
   valueAt(key: string, index: LogIndex): Value {
     while (this.#replayed < Math.min(index, this.#sequence.lastIndex)) this.#replay(++this.#replayed);
     if (index > this.#replayed) return undefined;
@@ -53,7 +59,7 @@ export class ReplayedValues {
     for (let at = (versions?.indexes.length ?? 0) - 1; at >= 0; at--) {
       if ((versions?.indexes[at] ?? 0) <= index) return versions?.values[at];
     }
-    // Before its first version that is remembered.
+    // The index precedes the oldest retained version of the key.
     return versions === undefined && this.#blindAt === 0 ? null : undefined;
   }
 
@@ -66,7 +72,7 @@ export class ReplayedValues {
       return;
     }
     const { id } = entry;
-    // Who applied it may have died before saying that it skipped it.
+    // The node that applied this entry may have crashed before recording that it skipped it.
     if (id === undefined || this.isRepeated(id, index)) return;
     this.#operations.set(id, index);
     const command = decodeCommand(entry.data);
@@ -99,7 +105,7 @@ export class ReplayedValues {
     let versions = this.#keys.get(key);
     if (versions === undefined) {
       versions = { indexes: [], values: [] };
-      // Before its first write it held nothing.
+      // The key did not exist before its first write.
       if (this.#blindAt === 0) {
         versions.indexes.push(0);
         versions.values.push(null);
@@ -115,7 +121,7 @@ export class ReplayedValues {
   }
 }
 
-/** For findings. */
+/** Formats a value for a finding. */
 export function quoted(value: string | null): string {
   return value === null ? 'nothing' : `"${value}"`;
 }

@@ -1,12 +1,12 @@
-/** The rules by name: what each says and where it comes from. `resources/docs/checks.md` explains them to users. */
+/** The name, statement and source of every rule. `resources/docs/checks.md` explains the rules to users. */
 import type { ProtocolId } from '../../consensus/protocols.ts';
 import { hasBallots } from '../../trace/model/protocols.ts';
 
 export interface RuleText {
   readonly name: string;
-  /** The rule in one sentence. */
+  /** The property that the rule checks, in one sentence. */
   readonly says: string;
-  /** Where it stands. */
+  /** The paper and section that define the rule. */
   readonly source: string;
 }
 
@@ -110,7 +110,7 @@ export const RULE_BOOK = {
 
 export type RuleId = keyof typeof RULE_BOOK;
 
-/** What is found wrong with the clients' history as a whole is told under this name beside the rules. */
+/** The id under which linearizability results are reported alongside the rules. */
 export const LINEARIZABILITY = 'linearizability';
 
 export const RULE_IDS = Object.keys(RULE_BOOK) as readonly RuleId[];
@@ -124,7 +124,7 @@ const OF_SLOTS = [
   'learned-was-chosen',
 ] as const satisfies readonly RuleId[];
 
-/** Rules that not every protocol keeps, by those that do; all others are asked of every one. */
+/** The protocol-specific rules of each protocol. Rules that are not listed here apply to all protocols. */
 export const OWN_RULES: Readonly<Record<ProtocolId, readonly RuleId[]>> = {
   raft: [
     ...UNDER_LEADERS,
@@ -139,7 +139,9 @@ export const OWN_RULES: Readonly<Record<ProtocolId, readonly RuleId[]>> = {
   'basic-paxos': OF_SLOTS,
 };
 
-/** The rules that runs of a protocol are held to, in the order of the documentation. What this lab does not know is read as Raft. */
+/**
+ * Returns the rules that apply to a protocol, in documentation order. An unknown protocol is treated as Raft.
+ */
 export function rulesOf(protocol: string): readonly RuleId[] {
   const ran = Object.hasOwn(OWN_RULES, protocol) ? protocol : 'raft';
   const own = OWN_RULES[ran as ProtocolId];
@@ -147,7 +149,7 @@ export function rulesOf(protocol: string): readonly RuleId[] {
   return RULE_IDS.filter((id) => own.includes(id) || !notOfAll.includes(id));
 }
 
-/** Shared rules in the words of Paxos, and where they stand in its papers. */
+/** The Paxos wording and sources for rules that Paxos shares with Raft. */
 const IN_PAXOS: Readonly<Partial<Record<RuleId, Omit<RuleText, 'name'>>>> = {
   'election-safety': { says: 'At most one leader a ballot, ever.', source: 'Paxos Made Simple §2.5' },
   'state-machine-safety': {
@@ -172,7 +174,7 @@ const IN_PAXOS: Readonly<Partial<Record<RuleId, Omit<RuleText, 'name'>>>> = {
   },
 };
 
-/** A rule as people are told it who look at a run of that protocol. */
+/** Returns the text of a rule in the terminology of the given protocol. */
 export function ruleIn(id: RuleId, protocol: string): RuleText {
   const text = hasBallots(protocol) ? IN_PAXOS[id] : undefined;
   return text === undefined ? RULE_BOOK[id] : { name: RULE_BOOK[id].name, ...text };
