@@ -36,7 +36,7 @@ export function withFailedWrite(
   moment: (at: number) => string,
 ): Explanation {
   const when = write.completed === null ? '' : ` at ${moment(write.completed)}`;
-  const hint = `${valueText(write.value ?? null)} is the value of ${named(write)} [${write.id}], which was answered with :fail${when}. A failed operation must have no effect. If its outcome was unknown, record it as :info.`;
+  const hint = `${valueText(write.value ?? null)} was written by ${named(write)} [${write.id}], which returned :fail${when}. A failed operation must have no effect. If its outcome was unknown, record it as :info.`;
   return { ...explanation, story: [...explanation.story, hint], text: `${explanation.text}\n${hint}` };
 }
 

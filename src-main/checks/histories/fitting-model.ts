@@ -39,7 +39,7 @@ export function transactionalModel(calls: readonly HistoryCall[]): string {
       const isOfList = does === 'append' || (does === 'read' && Array.isArray(value));
       const kind = isOfList ? 'list-append' : 'rw-register';
       if (model !== undefined && model !== kind)
-        throw new Unfit(call, 'uses registers and lists in one history, which no model knows');
+        throw new Unfit(call, 'mixes registers and lists in one history, which no model supports');
       model = kind;
     }
   }
@@ -54,8 +54,8 @@ function firstOfEachName(calls: readonly HistoryCall[]): Iterable<HistoryCall> {
 
 function nobodyKnows(call: HistoryCall): string {
   return KINDS.some((kind) => modelOf(kind)?.calls.includes(callOf(call)))
-    ? 'no model knows together with the calls before it'
-    : 'no model knows';
+    ? 'no model supports together with the earlier calls'
+    : 'no model supports';
 }
 
 /** Chooses between `set` and `counter`. Both use `add`, so only their reads distinguish them. */
@@ -66,6 +66,6 @@ function growingModel(calls: readonly HistoryCall[]): string {
   const number = reads.find(({ gave }) => typeof gave === 'number');
   if (number === undefined) return 'set';
   if (reads.some(({ gave }) => elementsOf(gave) !== undefined))
-    throw new Unfit(number, 'reads a number, where others read a set; no model gives both');
+    throw new Unfit(number, 'reads a number while other operations read a set, and no model supports both');
   return 'counter';
 }

@@ -47,16 +47,16 @@ export function interpret(
   if (lost !== undefined)
     throw new Unfit(
       lost,
-      `holds more than a trace can keep; "${commandText('check-history')}" judges the file itself`,
+      `has values that are too long to store in a trace; run "${commandText('check-history')}" on the original file`,
     );
   const calls = withKeys(written, asked !== undefined && modelOf(asked)?.isKeyed === true);
   const isOfSteps = isTransactional(calls) && (asked === undefined || REGISTERS.has(asked));
   const name = isOfSteps ? transactionalModel(calls) : (asked ?? fittingModel(calls));
   if (name === 'counter' && initial !== undefined && !Number.isSafeInteger(initial))
-    throw new NoBeginning(`A counter begins with a whole number, not with ${valueText(initial)}.`);
+    throw new NoBeginning(`The initial value of a counter must be an integer, not ${valueText(initial)}.`);
   const model = modelOf(name, initial);
   if (model === undefined)
-    throw new NoBeginning(`A ${name} always begins in the same way: leave --initial out.`);
+    throw new NoBeginning(`The ${name} model has a fixed initial state. Remove --initial.`);
   const operations = calls.flatMap((call) => operationOf(call, model) ?? []);
   return { model, isFitted: name !== asked, operations };
 }
@@ -92,7 +92,7 @@ function operationOf(call: HistoryCall, model: Model): Operation | undefined {
   if (!model.calls.includes(name))
     throw new Unfit(
       call,
-      `calls ${call.f}, which a ${model.name} does not know; it knows ${model.calls.join(', ')}`,
+      `calls ${call.f}, which the ${model.name} model does not support; it supports ${model.calls.join(', ')}`,
     );
   if (outcome === 'fail' && !(name === 'cas' && isUnequal)) return undefined;
   const isKnown = outcome !== 'unknown';
@@ -118,7 +118,7 @@ function argumentsOf(call: HistoryCall, model: Model): Partial<Pick<Operation, '
     }
     case 'add':
       if (model.name === 'counter' && !Number.isSafeInteger(call.asked))
-        throw new Unfit(call, `adds ${canonicalEdn(call.asked)}, and a counter counts in whole numbers`);
+        throw new Unfit(call, `adds ${canonicalEdn(call.asked)}, but a counter accepts only integers`);
       return { value: valueOf(call.asked) };
     case 'write':
     case 'append':
@@ -131,7 +131,7 @@ function argumentsOf(call: HistoryCall, model: Model): Partial<Pick<Operation, '
 
 function pairOf(call: HistoryCall): readonly [Value, Value] {
   const { asked } = call;
-  if (!isPair(asked)) throw new Malformed(call, 'a cas has no [old new]');
+  if (!isPair(asked)) throw new Malformed(call, 'a cas needs an [old new] pair as its value');
   return [valueOf(asked[0]), valueOf(asked[1])];
 }
 
@@ -144,7 +144,7 @@ function resultOf(call: HistoryCall, model: Model): Partial<Pick<Operation, 'res
 
 function demandSet(call: HistoryCall): readonly Value[] {
   const elements = elementsOf(call.gave);
-  if (elements === undefined) throw new Unfit(call, 'reads what is no set');
+  if (elements === undefined) throw new Unfit(call, 'reads a value that is not a set');
   return elements;
 }
 
@@ -153,6 +153,6 @@ function demandResult(call: HistoryCall, model: Model): Value {
   // Like an empty set, a counter may not exist until the first add.
   if (model.name === 'counter' && result === null) return 0;
   if (model.name === 'append-kv' && result !== null && typeof result !== 'string')
-    throw new Unfit(call, 'reads what is no text, and a read of this model gives text');
+    throw new Unfit(call, 'reads a value that is not a string, but reads in this model return strings');
   return result;
 }

@@ -120,7 +120,7 @@ async function doubtOfQueue(
   if (!isFitted || model.name !== 'queue' || unordered === undefined) return undefined;
   const { verdict } = await judge(unordered, operations, secondLook(limits));
   return verdict === 'linearizable'
-    ? 'it is no queue that keeps its order, but may be one that never promised to: name the model, queue or unordered-queue'
+    ? 'the history is not valid for a FIFO queue, but is valid for an unordered one: specify the model, queue or unordered-queue'
     : undefined;
 }
 
@@ -155,12 +155,12 @@ function firstUnexplained(operations: readonly Operation[]): Value | undefined {
 }
 
 function withInitial(explanation: Explanation, initial: Value): Explanation {
-  const hint = `Only the first value is missing: if ${valueText(initial)} was there from the beginning, there is an order.`;
+  const hint = `Only the initial value is missing: the history is linearizable if the initial value was ${valueText(initial)}.`;
   return {
     ...explanation,
     missingInitial: String(initial),
     story: [...explanation.story, hint],
-    text: `${explanation.text}\n${hint} Say so with --initial ${inShell(String(initial))}.`,
+    text: `${explanation.text}\n${hint} Specify it with --initial ${inShell(String(initial))}.`,
   };
 }
 

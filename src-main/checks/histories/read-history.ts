@@ -22,12 +22,12 @@ export const HISTORY_FORMATS = Object.keys(FORMATS) as readonly HistoryFormat[];
 /** A description of each format, for the manual. */
 export const HISTORY_FORMAT_WORDS: Readonly<Record<HistoryFormat, string>> = {
   jepsen:
-    'Jepsen’s log as text (`INFO jepsen.print - 3 :invoke :cas [1 2]`, of any version) or as lines of JSON; and its `history.txt`',
-  edn: 'one EDN map an operation: `{:process 0, :type :invoke, :f :read, :value nil}`',
-  json: 'the same in JSON, as elle-cli takes it: in one array, or one object after the other',
-  'porcupine-kv': 'EDN with `:key`, as Porcupine’s key-value histories',
+    'Jepsen’s log as text (`INFO jepsen.print - 3 :invoke :cas [1 2]`, any version) or as JSON lines, and Jepsen’s `history.txt`',
+  edn: 'one EDN map per operation: `{:process 0, :type :invoke, :f :read, :value nil}`',
+  json: 'the same in JSON, as accepted by elle-cli: one array, or a sequence of objects',
+  'porcupine-kv': 'EDN with `:key`, as in Porcupine’s key-value histories',
   'etcd-operations':
-    'the `operations.json` of etcd’s robustness tests; name the folder that holds `client-1` and the others',
+    'the `operations.json` files of etcd’s robustness tests; pass the folder that contains `client-1` and the other clients',
 };
 
 export interface History {
@@ -73,8 +73,8 @@ export function openHistory(named: string, format?: HistoryFormat): History {
   if (calls.length > 0) return { calls, file, taken: taken?.text, isTimed };
   throw new ExchangeRefused(
     others === 0
-      ? `${file} holds no operation of a client. Name its format with --format, or another file.`
-      : `${file} holds no operation of a client, only what the nemesis did: there is nothing to judge. Name another file.`,
+      ? `${file} contains no client operations. Specify its format with --format, or choose another file.`
+      : `${file} contains only nemesis operations, so there is nothing to check. Choose a file with client operations.`,
   );
 }
 

@@ -40,16 +40,17 @@ export function stepsIn({ asked, gave, outcome }: HistoryCall): readonly (readon
 export function transactionOf(call: HistoryCall, isOfLists: boolean): readonly Step[] {
   const { asked, key: of, f } = call;
   if (!isTransaction(asked) && !(Array.isArray(asked) && asked.length === 0) && asked !== null)
-    throw new Unfit(call, `calls ${f} without steps, where others are transactions`);
+    throw new Unfit(call, `calls ${f} without steps, but the other operations are transactions`);
   return stepsIn(call).map((step): Step => {
     const [what = null, object = null, value = null] = step;
     const does = stepCallOf(what);
     if (does === undefined || step.length > 3)
-      throw new Unfit(call, `has a step ${plain(what)}, which no model knows`);
+      throw new Unfit(call, `has a ${plain(what)} step, which no model supports`);
     const key = of === undefined ? plain(object) : `${of}/${plain(object)}`;
     if (does !== 'read' || !isOfLists) return { call: does, key, value: valueOf(value) };
     const list = elementsOf(value);
-    if (list === undefined) throw new Unfit(call, 'reads what is no list, where others append to one');
+    if (list === undefined)
+      throw new Unfit(call, 'reads a value that is not a list, but other operations append to lists');
     return { call: does, key, list };
   });
 }

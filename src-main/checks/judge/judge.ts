@@ -170,8 +170,8 @@ function searchAll(
 function reasonOf({ key, result }: JudgedObject, { msMax, cacheBytesMax }: JudgeLimits): string {
   const of = key === undefined ? 'the history' : `key ${key}`;
   return result.reason === 'memory'
-    ? `${of} has more orders to try than ${Math.round(cacheBytesMax / 2 ** 20)} MiB can remember`
-    : `${of} was not decided within ${msMax / 1000} s`;
+    ? `checking ${of} needs more than the memory limit of ${Math.round(cacheBytesMax / 2 ** 20)} MiB`
+    : `checking ${of} did not finish within ${msMax / 1000} s`;
 }
 
 /** Returns the path of the worker script, which is next to this file both in the sources and in a build. */

@@ -8,7 +8,7 @@ parentPort?.on(
   'message',
   ({ task, model: name, initial, operations, untilMs, cacheBytesMax }: SearchTask) => {
     const model = modelOf(name, initial);
-    if (model === undefined) throw new Error(`There is no model ${name}.`);
+    if (model === undefined) throw new Error(`Unknown model: ${name}.`);
     const result = searchOrder(model, operations, { isOver: () => Date.now() > untilMs, cacheBytesMax });
     parentPort?.postMessage({ task, result } satisfies SearchDone);
   },

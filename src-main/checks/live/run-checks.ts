@@ -63,7 +63,7 @@ export class RunChecks implements Wanted {
         this.#history.complete(event);
         break;
       case 'gap':
-        if (event.of === 'load') this.#history.miss('events of load are missing');
+        if (event.of === 'load') this.#history.miss('some client events are missing from the trace');
         break;
       default:
         this.#before.feed(event);

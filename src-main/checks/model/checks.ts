@@ -79,7 +79,7 @@ export class Checks {
 
   constructor({ facts, rules }: ChecksOptions) {
     if (rules?.includes('exactly-once') === true && !facts.clientSessions)
-      throw new RangeError('The rule exactly-once needs client sessions, and they are off');
+      throw new RangeError('The exactly-once rule requires client sessions, which are disabled');
     this.#watch = new Watched(facts);
     const values = new ReplayedValues(this.#watch);
     this.#staleReads = new StaleReads(this.#watch, values);
@@ -178,11 +178,11 @@ export class Checks {
     if (source === 'lab' || source === 'recorder') return;
     const clients = source === 'load';
     if (!clients) this.#watch.hasGaps = true;
-    const missing = fromSeq === toSeq ? `event ${fromSeq}` : `events ${fromSeq} to ${toSeq}`;
+    const missing = fromSeq === toSeq ? '1 event' : `${toSeq - fromSeq + 1} events`;
     const verb = fromSeq === toSeq ? 'is' : 'are';
     for (const { id, hearsClients } of this.#judged) {
       if (!clients || hearsClients === true)
-        this.#watch.unsure(id, `${missing} of ${source} ${verb} missing`);
+        this.#watch.unsure(id, `${missing} from ${clients ? 'the clients' : source} ${verb} missing`);
     }
   }
 }

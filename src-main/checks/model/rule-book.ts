@@ -13,97 +13,97 @@ export interface RuleText {
 export const RULE_BOOK = {
   'election-safety': {
     name: 'Election safety',
-    says: 'At most one leader a term, ever.',
+    says: 'At most one leader is elected in each term.',
     source: 'Raft §5.2',
   },
   'leader-append-only': {
     name: 'Leader append-only',
-    says: 'A leader never truncates or overwrites its log.',
+    says: 'A leader never overwrites or deletes entries in its log.',
     source: 'Raft §5.3',
   },
   'log-matching': {
     name: 'Log matching',
-    says: 'Entries of the same index and term stand behind the same prefix.',
+    says: 'If two logs have an entry with the same index and term, they are identical up to that entry.',
     source: 'Raft §5.3',
   },
   'leader-completeness': {
     name: 'Leader completeness',
-    says: 'The leader of a term holds every entry committed by a leader of a lower term.',
+    says: 'A leader’s log contains every entry that was committed in an earlier term.',
     source: 'Raft §5.4',
   },
   'one-value-a-ballot': {
-    name: 'One value a ballot',
-    says: 'In one ballot a slot is proposed one value, across restarts.',
+    name: 'One value per ballot',
+    says: 'At most one value is proposed for a slot in each ballot, even across restarts.',
     source: 'Voting.tla, OneValuePerBallot',
   },
   'promises-kept': {
     name: 'Promises kept',
-    says: 'Whoever promised a ballot accepts nothing lower, across restarts.',
+    says: 'After promising a ballot, an acceptor never accepts a lower one, even across restarts.',
     source: 'Paxos Made Simple §2.2',
   },
   'safe-value': {
     name: 'Safe value',
-    says: 'Whoever proposes takes the value of the highest ballot that its quorum had accepted, if there was one.',
+    says: 'A proposer adopts the highest-ballot value that its quorum has accepted, if there is one.',
     source: 'Paxos Made Simple §2.2',
   },
   'chosen-once': {
-    name: 'Chosen once',
-    says: 'At most one value a slot is ever held by a quorum in one ballot, and somebody proposed it.',
+    name: 'Single chosen value',
+    says: 'At most one value is chosen for each slot, and it is a value that was proposed.',
     source: 'Paxos Made Simple §2.1',
   },
   'learned-was-chosen': {
-    name: 'Learned was chosen',
-    says: 'What a node calls chosen, a quorum had accepted durably in one ballot.',
+    name: 'Only chosen values learned',
+    says: 'A node learns a value only after a quorum has durably accepted it in one ballot.',
     source: 'Paxos Made Simple §2.1',
   },
   'state-machine-safety': {
     name: 'State machine safety',
-    says: 'One entry an index among applied entries, across nodes and restarts.',
+    says: 'No two nodes apply different entries at the same index, even across restarts.',
     source: 'Raft §5.4.3',
   },
   monotonic: {
-    name: 'Monotonic',
-    says: 'The persisted term never decreases across restarts, nor commit and applied index within one incarnation.',
+    name: 'Monotonicity',
+    says: 'The persisted term never decreases. The commit and applied indexes never decrease while a node is running.',
     source: 'Raft Figure 2',
   },
   'vote-durability': {
     name: 'Vote durability',
-    says: 'One candidate a node and term, across restarts.',
+    says: 'A node votes for at most one candidate per term, even across restarts.',
     source: 'Raft §5.2',
   },
   'committed-is-durable': {
-    name: 'Committed is durable',
-    says: 'No commit index is beyond what a quorum has synced.',
+    name: 'Commit durability',
+    says: 'An entry is committed only after a quorum has synced it to disk.',
     source: 'Raft §5.3',
   },
   configuration: {
-    name: 'Configuration',
-    says: 'One change pending; an entry of the own term committed first; quorums overlap.',
+    name: 'Membership change safety',
+    says: 'A leader changes membership one step at a time, with overlapping quorums, and only after committing an entry in its term.',
     source: 'Raft dissertation §4',
   },
   'exactly-once': {
     name: 'Exactly once',
-    says: "A session's command is applied once.",
+    says: 'Each command in a client session is applied only once.',
     source: 'Raft dissertation §6.3',
   },
   'acknowledged-never-lost': {
-    name: 'Acknowledged never lost',
-    says: 'Every acknowledged write is in the committed sequence, compacted or not.',
+    name: 'No lost writes',
+    says: 'Every acknowledged write stays in the committed log or in a snapshot of it.',
     source: 'Raft §8',
   },
   'lease-and-read-index': {
     name: 'Lease and ReadIndex',
-    says: 'A read returns no older state than when it was invoked.',
+    says: 'A read never returns state that was already out of date when the read was invoked.',
     source: 'Raft dissertation §6.4',
   },
   'stale-reads': {
     name: 'Stale reads',
-    says: 'A read that may be old returns what was committed, up to the entry that it was served at.',
+    says: 'A stale read returns the committed value as of the index at which it was served.',
     source: 'Raft §5.4.3',
   },
   liveness: {
     name: 'Liveness',
-    says: 'In the stable phase there is a commit within the bound, then no change of leader.',
+    says: 'In a stable phase, the cluster commits within the time limit and then keeps its leader.',
     source: 'Raft §5.6',
   },
 } as const satisfies Record<string, RuleText>;
@@ -151,25 +151,25 @@ export function rulesOf(protocol: string): readonly RuleId[] {
 
 /** The Paxos wording and sources for rules that Paxos shares with Raft. */
 const IN_PAXOS: Readonly<Partial<Record<RuleId, Omit<RuleText, 'name'>>>> = {
-  'election-safety': { says: 'At most one leader a ballot, ever.', source: 'Paxos Made Simple §2.5' },
+  'election-safety': { says: 'Each ballot has at most one leader.', source: 'Paxos Made Simple §2.5' },
   'state-machine-safety': {
-    says: 'One value a slot among applied values, across nodes and restarts.',
+    says: 'No two nodes apply different values in the same slot, even across restarts.',
     source: 'Paxos Made Simple §2.1',
   },
   monotonic: {
-    says: 'The persisted ballot never decreases across restarts, nor chosen and applied prefix within one incarnation.',
+    says: 'The persisted ballot never decreases. The chosen and applied prefixes never shrink while a node is running.',
     source: 'Paxos Made Simple §2.5',
   },
   'acknowledged-never-lost': {
-    says: 'Every acknowledged write is in the chosen sequence, compacted or not.',
+    says: 'Every acknowledged write stays in the chosen sequence or in a snapshot of it.',
     source: 'Paxos Made Simple §2.1',
   },
   'stale-reads': {
-    says: 'A read that may be old returns what was chosen, up to the slot that it was served at.',
+    says: 'A stale read returns the chosen value as of the slot at which it was served.',
     source: 'Paxos Made Simple §3',
   },
   liveness: {
-    says: 'In the stable phase something is chosen within the bound, then no change of leader.',
+    says: 'In a stable phase, the cluster chooses a value within the time limit and then keeps its leader.',
     source: 'Paxos Made Simple §2.4',
   },
 };
