@@ -1,4 +1,4 @@
-/** The evidence of each rule, for those who want to know what a verdict rests on. */
+/** Describes, for users, the evidence on which each rule's verdict is based. */
 import type { RuleId } from './rule-book.ts';
 
 export const RULE_EVIDENCE: Readonly<Record<RuleId, string>> = {

@@ -34,10 +34,11 @@ export function missingEvidence(rule: CheckId, coverage: Coverage): string | und
 }
 
 /**
- * Returns why the coverage makes the verdict of an unbroken rule unknown, or undefined if it does not. A rule that found nothing to compare
- * in partial evidence is unknown, because the missing part may have exercised it.
+ * Returns the reason why the coverage makes the verdict unknown for a rule with no violations, or undefined
+ * if it does not. A rule that found nothing to compare in partial evidence is unknown, because the missing
+ * part may have exercised it.
  *
- * @param checked how many comparisons the rule made
+ * @param checked The number of comparisons that the rule made.
  */
 export function coverageDoubt(rule: CheckId, coverage: Coverage, checked: number): string | undefined {
   const missing = missingEvidence(rule, coverage);

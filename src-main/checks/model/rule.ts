@@ -1,4 +1,4 @@
-/** What a rule is to those that feed it, and what it may look at. */
+/** The interface that every rule implements, and the shared state that rules can read. */
 import type { Quorums } from '../../consensus/paxos/options.ts';
 import type { ProtocolId } from '../../consensus/protocols.ts';
 import type { Coverage } from '../../trace/model/coverage.ts';
@@ -22,64 +22,74 @@ export type EventOf<K extends EventKind> = Extract<TraceEvent, { readonly kind: 
 export type PayloadOf<K extends EventKind> = Extract<EventPayload, { readonly kind: K }> & Provenance;
 
 /**
- * What is called for an event, by its kind: with what happened, and with where and when. Kinds that are absent cost nothing. The two
- * stay apart because a simulation would otherwise spend more on joining them than most rules take.
+ * Event handlers by kind. Kinds without a handler cost nothing. The payload and the header are separate
+ * arguments because merging them would cost a simulation more time than most rules take.
  */
 export type Handlers = { readonly [K in EventKind]?: (event: PayloadOf<K>, at: EventHead) => void };
 
-/** What the run was set up to promise. */
+/** The settings of a run that determine which guarantees apply. */
 export interface ProtocolFacts {
-  /** Raft unless said. */
+  /** The default is Raft. */
   readonly protocol?: ProtocolId;
-  /** The state machine applies a retried operation once; without, `exactly-once` promises nothing and is left out. */
+  /** True if the state machine deduplicates retried operations. If false, `exactly-once` is not checked. */
   readonly clientSessions: boolean;
-  /** For Paxos alone; a majority of the voters for each phase unless said. */
+  /** Paxos only. The default is a majority of the voters for each phase. */
   readonly quorums?: Quorums;
-  /** What the trace observes. The default is full coverage. */
+  /** What the trace records. The default is full coverage. */
   readonly coverage?: Coverage;
 }
 
 export interface Rule {
   readonly id: RuleId;
   readonly on: Handlers;
-  /** What it looks at besides the `Watch`: fed before the rule, and once though several rules follow it. */
+  /**
+   * Additional state that the rule reads besides the {@link Watch}. It receives each event before the rule
+   * does, and only once even if several rules share it.
+   */
   readonly follows?: readonly { readonly on: Handlers }[];
-  /** The rule looks at what clients said too, and not only at nodes. */
+  /** Set if the rule uses client events as well as node events. */
   readonly hearsClients?: true;
-  /** How often it compared something. */
+  /** The number of comparisons made. */
   readonly checked: number;
-  /** Of `acknowledged-never-lost` only. */
+  /** The number of lost writes. Set only by `acknowledged-never-lost`. */
   readonly lostWrites?: number;
   /**
-   * The moment at which it asked for this is over. Events of one moment come in the order of their sources' names, which says nothing
-   * about causes, so whoever compares what different nodes said waits for its end.
+   * Called after `settleLater`, once all events with the current timestamp have been fed. Events with equal
+   * timestamps are ordered by source name rather than causally, so a rule that compares nodes must wait for
+   * all of them.
    */
   settle?(): void;
-  /** Nothing comes any more. `endNs` is the time up to which the run was watched. */
+  /** Called after the last event. `endNs` is the time until which the run was observed. */
   finish?(endNs: Nanoseconds): void;
 }
 
-/** What has been folded from the events so far, the present one included, and where rules tell what they found. */
+/**
+ * The state that rules share, updated up to and including the current event. Rules also report their findings
+ * here.
+ */
 export interface Watch {
   readonly facts: ProtocolFacts;
   readonly coverage: Coverage;
-  /** The protocol's words, in which findings are told. */
+  /** The protocol's terminology, for the text of findings. */
   readonly words: ProtocolWords;
   readonly cluster: KnownNodes;
   readonly sequence: CommittedSequence;
   readonly created: CreatedEntries;
   readonly findings: Findings;
-  /** The event fed last. */
+  /** The most recently fed event. */
   readonly lastEvent: EventHead | undefined;
-  /** Events of a node are missing. */
+  /** True if any node's events are missing. */
   readonly hasGaps: boolean;
-  /** Calls `settle` of the rule when the present moment is over. */
+  /** Schedules a call to the rule's `settle` after the last event with the current timestamp. */
   settleLater(rule: Rule): void;
-  /** The rule could not look where it should have: what it did not find there may exist. The first reason stays. */
+  /** Records that the rule lacked evidence and may have missed a violation. Only the first reason is kept. */
   unsure(rule: RuleId, reason: string): void;
 }
 
-/** Whether what is known of the node can be relied on; where not, the rule cannot say that it holds. */
+/**
+ * True if the node's tracked state is reliable. Otherwise marks the rule's verdict as unknown and returns
+ * false.
+ */
 export function isKnown(watch: Watch, rule: RuleId, node: NodeFacts): boolean {
   if (!node.known) watch.unsure(rule, `what ${node.id} had in its log is not known`);
   return node.known;

@@ -1,19 +1,25 @@
-/** How far behind the newest commit answers to stale reads were: it breaks nothing, and is worth knowing. Pure. */
+/**
+ * Measures how far stale reads lagged behind the latest commit. Staleness is reported for information and is
+ * not a violation.
+ */
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { ProtocolWords } from '../../trace/model/protocol-words.ts';
 
-/** The median and the worst; 0 of an answer that was up to date. */
+/** The median and maximum lag of stale reads. An up-to-date read has a lag of 0. */
 export interface Staleness {
   readonly answers: number;
-  /** For how long there had been an entry that the answer did not know. */
+  /** The median age of the oldest committed entry that a read did not reflect. */
   readonly medianMs: number;
   readonly worstMs: number;
-  /** How many of them there were. */
+  /** The median number of committed entries that a read did not reflect. */
   readonly medianEntries: number;
   readonly worstEntries: number;
 }
 
-/** Beyond so many answers every second one is let go, again and again, so that a long run takes no more memory. */
+/**
+ * When this many samples are stored, every second one is dropped and the sampling rate is halved, which
+ * bounds memory use.
+ */
 const KEPT_MAX = 65_536;
 
 export class StalenessLog {
@@ -33,7 +39,7 @@ export class StalenessLog {
     this.#kept = this.#kept.filter((_, at) => at % 2 === 0);
   }
 
-  /** null where nobody was answered. */
+  /** The statistics, or null if no stale read was answered. */
   get staleness(): Staleness | null {
     if (this.#answers === 0) return null;
     return {
@@ -50,7 +56,7 @@ function medianOf(values: readonly number[]): number {
   return values.toSorted((a, b) => a - b)[(values.length - 1) >> 1] ?? 0;
 }
 
-/** A sentence for people. */
+/** Summarises the staleness in one sentence. */
 export function stalenessText({ answers, ...behind }: Staleness, words: ProtocolWords): string {
   const { entry, entries, newestCommit } = words;
   const entriesText = (several: number): string => (several === 1 ? `1 ${entry}` : `${several} ${entries}`);

@@ -1,4 +1,7 @@
-/** What a check of a whole trace says: how every rule stands, what it found, and whether the clients saw one copy of the data. */
+/**
+ * The result of checking a whole trace: a verdict and findings for each rule, and the linearizability
+ * verdict.
+ */
 import type { Coverage } from '../../trace/model/coverage.ts';
 import type { EventId, Nanoseconds } from '../../trace/model/events.ts';
 import type { Finding } from './finding.ts';
@@ -6,68 +9,78 @@ import type { Explanation } from './linearizability/explain.ts';
 import type { WitnessReport } from './linearizability/witness.ts';
 import type { Staleness } from './staleness.ts';
 
-/** One of the events that contradict each other. */
+/** One of the events that prove a violation. */
 export interface Evidence {
   readonly id: EventId;
   readonly atNs: Nanoseconds;
-  /** One sentence for a person. */
+  /** A one-sentence description of the event. */
   readonly text: string;
 }
 
 export interface ShownFinding extends Finding {
-  /** `events`, as far as they stand in the trace, in words. */
+  /** Descriptions of those `events` that are present in the trace. */
   readonly evidence: readonly Evidence[];
 }
 
 export interface RuleVerdict {
   readonly id: string;
   readonly verdict: 'holds' | 'violated' | 'unknown';
-  /** How often it compared something. */
+  /** The number of comparisons made. */
   readonly checked: number;
-  /** How often it was broken; of many, only the first are among the findings. */
+  /** The number of violations. If there are many, only the first few are kept as findings. */
   readonly violations: number;
   readonly findings: readonly ShownFinding[];
-  /** Why it is unknown. */
+  /** Why the verdict is unknown. */
   readonly reason: string | null;
 }
 
 export interface LinearizabilityVerdict {
   readonly verdict: 'linearizable' | 'not-linearizable' | 'unknown';
-  /** The model that judged it: `kv` for runs of this lab, else the one that fits the history. null: none does. */
+  /**
+   * The model used: `kv` for the lab's own runs, otherwise the model that fits the history. Null if no model
+   * fits.
+   */
   readonly model: string | null;
   readonly keys: number;
   readonly operations: number;
   readonly ms: number;
-  /** Why it is unknown; of a run that cannot be checked again, also what was found. */
+  /**
+   * Why the verdict is unknown. For a run that cannot be rechecked, this also describes any violation found.
+   */
   readonly reason: string | null;
-  /** What the applied order alone shows. */
+  /** The result of checking the history against the order in which the nodes applied it. */
   readonly witness: WitnessReport;
-  /** Explains the first key found that has no order. */
+  /** The explanation for the first key found to be non-linearizable. */
   readonly explanation: Explanation | null;
-  /** The calls and returns that contradict each other, in order of time. */
+  /** The invocations and returns that contradict each other, in time order. */
   readonly evidence: readonly Evidence[];
 }
 
 export interface TraceCheck {
-  /** The one that ran, in whose words the rest is told. */
+  /** The protocol of the run, which determines the terminology of the findings. */
   readonly protocol: string;
-  /** What the trace observed. A rule that needs something else is unknown. */
+  /** What the trace records. A rule that needs other evidence is unknown. */
   readonly coverage: Coverage;
   readonly rules: readonly RuleVerdict[];
   readonly linearizability: LinearizabilityVerdict;
-  /** How old the answers to stale reads were; null where there were none, and where it was not kept. */
+  /** Staleness statistics for stale reads. Null if there were none or the statistics were not saved. */
   readonly staleness: Staleness | null;
-  /** Only windows of the run were kept: this is what was said while it went on, and it cannot be made again from what is left. */
+  /**
+   * True if only time windows of the run were kept. The result then comes from the live checker and cannot be
+   * recomputed.
+   */
   readonly isToldLive: boolean;
   readonly events: number;
-  /** Up to which moment of the run: of one that goes on, how far it was recorded. */
+  /** The time up to which the run was checked. For a live run, this is how far it had been recorded. */
   readonly untilNs: Nanoseconds;
   readonly ms: number;
 }
 
-/** How far a check has come: first all events go through the rules, then the clients' operations are put in order, key by key. */
+/**
+ * The progress of a check. The rules process all events first, then the client history is checked key by key.
+ */
 export interface CheckProgress {
   readonly phase: 'rules' | 'orders';
-  /** How much of the phase is done, 0 to 1. */
+  /** The completed fraction of the phase, from 0 to 1. */
   readonly share: number;
 }

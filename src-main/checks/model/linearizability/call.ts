@@ -1,4 +1,4 @@
-/** A client's call as the events of a run tell it. Pure. */
+/** Builds client calls from the `invoke` and `complete` events of a run. */
 import type { Nanoseconds } from '../../../trace/model/events.ts';
 import type { EventRef } from '../finding.ts';
 import { refOf } from '../finding.ts';
@@ -8,9 +8,9 @@ import type { Operation, Value } from './operation.ts';
 export interface Call {
   readonly operation: Operation;
   readonly called: EventRef;
-  /** undefined for one that did not return, or not with a word on what became of it. */
+  /** Undefined if the call did not return, or returned with an unknown outcome. */
   readonly returned: EventRef | undefined;
-  /** Its place in the applied order, as `Placed` has it; undefined where nobody said. */
+  /** The call's position in the applied order (see `Placed`), or undefined if it was not recorded. */
   readonly at: number | undefined;
 }
 
@@ -40,18 +40,18 @@ export function returnedCall(invoke: EventOf<'invoke'>, event: EventOf<'complete
   const { call } = invoke;
   const result = call === 'get' ? value : call === 'cas' ? outcome === 'ok' : null;
   const operation = operationOf(invoke, result, atNs);
-  // A read stands behind the entry that it was served at.
+  // A read is ordered just after the entry at which it was served.
   const at = index === undefined ? undefined : index + (call === 'get' ? 0.5 : 0);
   return { operation, called: refOf(invoke), returned: refOf(event), at };
 }
 
-/** It may have taken effect, may do so yet, or never will. */
+/** Creates a call with an unknown outcome. It may have taken effect, may do so later, or may never do so. */
 export function openCall(invoke: EventOf<'invoke'>): Call {
   const operation = operationOf(invoke, undefined, null);
   return { operation, called: refOf(invoke), returned: undefined, at: undefined };
 }
 
-/** What stands under the key once it took effect; undefined where that depends on what stood there. */
+/** Returns the key's value after the operation, or undefined if that depends on the previous value. */
 export function leaves({ call, value, result }: Operation): Value | undefined {
   switch (call) {
     case 'read':
@@ -65,7 +65,7 @@ export function leaves({ call, value, result }: Operation): Value | undefined {
   }
 }
 
-/** undefined for what wrote nothing. */
+/** Returns the value that the operation wrote or may have written, or undefined if it wrote nothing. */
 export function writtenBy({ call, value, result }: Operation): Value | undefined {
   return call === 'write' || call === 'delete' || (call === 'cas' && result !== false)
     ? (value ?? null)

@@ -1,14 +1,17 @@
 /**
- * Operations in groups, each group in an order of its own: doubly linked lists, from which an operation is taken and to which it is given back
- * at once.
+ * Groups of operations, each stored as a sorted doubly linked list. Removing and restoring an operation take
+ * constant time.
  */
 export class Chains {
-  /** Heads stand behind the operations. */
+  /** The next links. The list heads are stored after the operations. */
   readonly #next: Int32Array;
   readonly #previous: Int32Array;
   readonly #of: Int32Array;
 
-  /** @param of the group of each operation, -1 for none @param order smaller numbers come first */
+  /**
+   * @param of The group of each operation, or -1 for none.
+   * @param order The sort key of each operation, ascending.
+   */
   constructor(of: Int32Array, order: Int32Array, groups: number) {
     this.#of = of;
     const heads = of.length;
@@ -32,7 +35,7 @@ export class Chains {
     return first < this.#of.length ? first : undefined;
   }
 
-  /** Behind that one, in its group. */
+  /** Returns the next operation in the same group. */
   after(at: number): number | undefined {
     const next = this.#next[at] ?? 0;
     return next < this.#of.length ? next : undefined;
@@ -46,7 +49,7 @@ export class Chains {
     this.#previous[next] = previous;
   }
 
-  /** Undoes {@link take}; what was taken last must come back first. */
+  /** Undoes {@link take}. Operations must be restored in reverse order of removal. */
   giveBack(at: number): void {
     if ((this.#of[at] ?? -1) < 0) return;
     this.#next[this.#previous[at] ?? 0] = at;

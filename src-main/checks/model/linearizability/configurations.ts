@@ -2,13 +2,14 @@ import type { Fingerprint } from './fingerprint.ts';
 
 const SLOTS_MIN = 1_024;
 const FULL = 0.7;
-/** 32-bit words a configuration. */
+/** The number of 32-bit words per configuration. */
 const WORDS = 4;
 
 /**
- * Which configurations were tried: sets of operations that are in the order, each with the state that they led to. An open hash table over
- * one buffer, because there may be tens of millions. Of each only a fingerprint of 128 bits is kept: that two of a hundred million share one
- * is less likely than that the memory errs.
+ * The set of search configurations already visited. A configuration is a set of linearized operations plus
+ * the resulting state. There may be tens of millions, so they are stored in an open-addressing hash table in
+ * a single buffer. Only a 128-bit fingerprint of each is kept: among 100 million, a collision is less likely
+ * than a memory error.
  */
 export class Configurations {
   readonly #bytesMax: number;
@@ -16,7 +17,7 @@ export class Configurations {
   #count = 0;
   #isFull = false;
 
-  /** @param bytesMax that it may take, also for the moment in which it grows */
+  /** @param bytesMax The memory limit, including the peak while the table is resized. */
   constructor(bytesMax: number) {
     this.#bytesMax = bytesMax;
   }
@@ -25,12 +26,16 @@ export class Configurations {
     return this.#entries.byteLength;
   }
 
-  /** It may not grow any more, and forgets whatever is added. */
+  /** True if the table cannot grow any more. Further additions are not stored. */
   get isFull(): boolean {
     return this.#isFull;
   }
 
-  /** @param mark what else makes a difference @returns whether it was not there before */
+  /**
+   * Adds a configuration and returns true if it is new.
+   *
+   * @param mark An extra number that distinguishes otherwise equal configurations.
+   */
   add(taken: Fingerprint, state: number, mark = 0): boolean {
     const [a, b, c, d] = taken.with(state, mark);
     const at = slotOf(this.#entries, a, b, c, d);
@@ -55,7 +60,7 @@ export class Configurations {
   }
 }
 
-/** Where it stands, or is to stand. */
+/** Returns the slot that holds the fingerprint, or the free slot where it belongs. */
 function slotOf(entries: Uint32Array, a: number, b: number, c: number, d: number): number {
   const mask = entries.length - 1;
   let at = (a * WORDS) & mask;

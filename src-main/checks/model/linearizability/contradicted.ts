@@ -1,7 +1,7 @@
 import type { HeldValues } from './held-values.ts';
 import type { Remaining } from './remaining.ts';
 
-/** At some moment after that call somebody knew what stood there. */
+/** Evidence that the object held `value` at some time after position `calledAt`. */
 interface Sighting {
   readonly value: number;
   readonly calledAt: number;
@@ -10,18 +10,22 @@ interface Sighting {
 const NEVER: Sighting = { value: -1, calledAt: 0 };
 
 /**
- * The place of the first return that alone shows that there is no order, without a search: somebody found a value that nobody can have put
- * there at the right time, or more have taken it away than have brought it. That is how most histories fail that have no order; undefined
- * says nothing. `n log n` for `n` operations.
+ * Returns the position of the first return that rules out a linearization without any search. Either an
+ * operation observed a value that could not have been written in time, or a value was consumed more often
+ * than it was written. Most non-linearizable histories fail this way. Undefined is inconclusive. Takes O(n
+ * log n) time for n operations.
  */
 export function firstContradicted(values: HeldValues, remaining: Remaining): number | undefined {
   const { finds, leaves, initial } = values;
   const { calledAt, places } = remaining;
   const sources = new Sources(values, remaining);
   const sightings = new Sightings();
-  /** For each operation, the call of the last who had returned before and saw something else. */
+  /**
+   * For each operation, the latest invocation among the operations that returned before it and observed a
+   * different value.
+   */
   const sinceAt = new Int32Array(calledAt.length);
-  /** How often each value was brought, less how often it was taken away. */
+  /** For each value, the number of times it was written minus the number of times it was consumed. */
   const rest = new Int32Array(values.count);
   rest[initial] = 1;
   for (let place = 1; place < places; place++) {
@@ -44,7 +48,10 @@ export function firstContradicted(values: HeldValues, remaining: Remaining): num
   return undefined;
 }
 
-/** Among operations that have returned: who was called last and saw a value, and who was and saw another. */
+/**
+ * Tracks, among completed operations, the latest-invoked observation and the latest-invoked observation of a
+ * different value.
+ */
 class Sightings {
   #last = NEVER;
   #other = NEVER;
@@ -63,10 +70,13 @@ class Sightings {
   }
 }
 
-/** Who brought which value, and by when at the latest. */
+/** Indexes the operations that write each value, with the latest time at which each can have taken effect. */
 class Sources {
   readonly #initial: number;
-  /** By value, in the order of their calls: when each was called, and when the last of those until then had done it at the latest. */
+  /**
+   * The writers of each value, in invocation order. `doneAt` is the latest position at which any writer so
+   * far can have taken effect.
+   */
   readonly #of = new Map<number, { readonly calledAt: number; readonly doneAt: number }[]>();
 
   constructor({ initial, finds, leaves, count }: HeldValues, { calledAt, returnedAt, places }: Remaining) {
@@ -84,7 +94,7 @@ class Sources {
     for (const operation of changes.sort((a, b) => (calledAt[a] ?? 0) - (calledAt[b] ?? 0))) {
       const value = leaves[operation] ?? -1;
       const returned = returnedAt[operation] || places;
-      // The only one had done it when somebody had found it.
+      // A value's only writer must have taken effect before the value was first observed.
       const doneAt = brought[value] === 1 ? Math.min(returned, foundAt[value] ?? places) : returned;
       const before = this.#of.get(value) ?? [];
       this.#of.set(value, before);
@@ -95,7 +105,10 @@ class Sources {
     }
   }
 
-  /** Whether somebody who was called before `untilAt` can have done so after something else had stood there at `sinceAt`; 0: at any time. */
+  /**
+   * True if an operation invoked before `untilAt` can have written the value after a different value was
+   * present at `sinceAt`. A `sinceAt` of 0 means any time.
+   */
   canBring(value: number, untilAt: number, sinceAt: number): boolean {
     if (sinceAt === 0 && value === this.#initial) return true;
     const sources = this.#of.get(value) ?? [];

@@ -1,32 +1,44 @@
 /**
- * The fewest operations of a history that contradict each other. Leaving operations out must not make a contradiction of its own: a read
- * of 7 without the write of 7 contradicts everything and says nothing. So a set only counts that holds every effect its results may come
- * from; if the whole history had an order, what such a set has left of it would be one too.
+ * Shrinks a non-linearizable history to a small set of contradicting operations. Removing operations must not
+ * create a new contradiction: a read of 7 without the write of 7 is non-linearizable but explains nothing. A
+ * set therefore counts only if it includes every effect that its results may depend on. If the whole history
+ * were linearizable, such a set would be too.
  */
 import type { Apart, Model } from './model.ts';
 import { knownUntil, type Operation } from './operation.ts';
 import { searchOrder, STEPS_BETWEEN_LOOKS, type SearchResult } from './search.ts';
 
-/** Steps that all searches together may take, about, and the first that find a set at all; some seconds. */
+/**
+ * The approximate step budgets for all searches together (a few seconds) and for finding the first
+ * contradicting set.
+ */
 const STEPS_MAX = 5_000_000;
 const STEPS_TO_FIND_MAX = 1_000_000;
-/** A smaller set takes fewer steps than the one that it is made of, or not many more. */
+/**
+ * The base step budget for a search while shrinking. A subset rarely takes many more steps than the set that
+ * it came from.
+ */
 const STEPS_TO_THIN_MIN = 20_000;
 const CACHE_BYTES_MAX = 64 * 1024 * 1024;
-/** So many are looked at in the time that a step takes. */
+/** The number of operations that can be scanned in the time of one search step. */
 const OPERATIONS_A_STEP = 16;
-/** States of so many characters cost no more than a number. */
+/** String states up to this length cost no more than numeric states. */
 const CHARACTERS_FREE = 64;
-/** So many operations can hardly be fewer; of more, others are looked for, so many times. */
+/**
+ * A contradiction of this size is treated as minimal. For larger ones, up to `TURNS_MAX` other removal orders
+ * are tried.
+ */
 const PLAIN = 2;
 const TURNS_MAX = 12;
-/** Operations before the failing one that are looked at first; then twice as many, and so on. */
+/** The number of operations before the failing one to try first. The number doubles on each attempt. */
 const NEAR_MIN = 4;
 
 /**
- * In the order of their invocation. Of some only the effect matters: they stand there as {@link Model.effectOf} gives them. Of two sets
- * of the same size it is the later one.
- * @param found what the search said of the history, which has no order
+ * Returns a small set of contradicting operations, in invocation order. Operations that matter only for their
+ * effect appear in the form returned by {@link Model.effectOf}. Of two sets of equal size, the later one is
+ * preferred.
+ *
+ * @param found The search result for the history, which must be non-linearizable.
  */
 export function contradictionIn(
   model: Model,
@@ -40,7 +52,7 @@ export function contradictionIn(
   );
   const near = history.nearest(failing?.id);
   let few = model.isIndivisible === true ? near : history.thinned(near);
-  // What is left depends on what was tried first.
+  // The result of shrinking depends on the order in which operations are removed.
   const turns = model.isIndivisible === true ? 0 : Math.min(near.length, TURNS_MAX);
   for (let turn = 0; turn < turns && few.length > PLAIN; turn++) {
     const other = history.thinned([...near.slice(turn), ...near.slice(0, turn)].toReversed());
@@ -53,25 +65,28 @@ export function contradictionIn(
     .toSorted((a, b) => a.invoked - b.invoked);
 }
 
-/** Whatever was called after that return has no part in it, and whatever had not returned might still take effect, or not. */
+/**
+ * Returns the history as of the failing operation's return. Later invocations are dropped, and operations
+ * still in flight become pending.
+ */
 function historyUntil(failing: Operation, operations: readonly Operation[], model: Model): Operation[] {
   return knownUntil(operations, failing.completed ?? Infinity).filter(
     (operation) => operation.completed !== null || !model.reads(operation),
   );
 }
 
-/** Operations by their ids, each whole or as its mere effect. */
+/** Operations by id, each either complete or reduced to its effect. */
 type Kept = ReadonlyMap<string, Operation>;
 
 class History {
   readonly #model: Model;
-  /** The model without regard to the others that are left out. */
+  /** The original model, without the adjustments for removed operations. */
   readonly #whole: Model;
   readonly #all: readonly Operation[];
   readonly #among: Apart['among'];
   readonly #isFree: boolean;
   #steps = 0;
-  /** One search takes no more. */
+  /** The step limit for a single search. */
   #stepsMax: number;
 
   constructor(model: Model, all: readonly Operation[]) {
@@ -84,28 +99,34 @@ class History {
     this.#stepsMax = STEPS_TO_FIND_MAX / weightOf(this.#among(all));
   }
 
-  /** As they would be without all others. */
+  /** Returns the operations with the results that they would have if no others existed. */
   among(few: readonly Operation[]): readonly Operation[] {
     return this.#among(few);
   }
 
-  /** A set without an order around that operation: itself, and as few of those called before it as need be. */
+  /**
+   * Returns a non-linearizable set that consists of the given operation and as few preceding operations as
+   * needed.
+   */
   nearest(id: string | undefined): readonly Operation[] {
     const failing = this.#all.filter((operation) => operation.id === id);
     const others = this.#all.filter((operation) => operation.id !== id);
-    // What changed nothing, because something else stood there, may have that from nearly everybody.
+    // An operation that failed because of the current value could depend on almost any writer, so try pairs
+    // first.
     const pair = this.#isFree ? this.#pairWith(failing) : undefined;
     if (pair !== undefined) return pair;
     const telling = others.filter((one) => this.#model.reads(one) || this.#model.effectOf(one) !== undefined);
     return this.#nearestOf(telling, failing) ?? this.#nearestOf(others, failing) ?? this.#all;
   }
 
-  /** Most contradictions are between two, and the other one may have been long ago. */
+  /**
+   * Searches for a contradicting pair. Most contradictions involve two operations, which may be far apart.
+   */
   #pairWith(failing: readonly Operation[]): readonly Operation[] | undefined {
     const [one] = failing;
     if (one === undefined) return undefined;
     if (this.#isContradiction(failing)) return failing;
-    // Writers that had returned and were not seen are looked at first.
+    // Try first the writers that had returned but whose effect was not observed.
     const isMissing = (other: Operation): boolean =>
       (other.completed ?? Infinity) < one.invoked &&
       !this.#whole.reads(other) &&
@@ -130,7 +151,10 @@ class History {
     return undefined;
   }
 
-  /** Takes operations away, those that come first first, or leaves only their effect, as long as what is left has no order. */
+  /**
+   * Removes operations, front to back, or reduces them to their effect, as long as the rest stays
+   * non-linearizable.
+   */
   thinned(from: readonly Operation[]): readonly Operation[] {
     let left = from;
     for (let size = Math.max(1, left.length >> 1); ;) {
@@ -141,7 +165,7 @@ class History {
         else left = fewer;
       }
       if (size > 1) size >>= 1;
-      // What something else needed may have become free.
+      // Repeat, because a removal may have made another operation unnecessary.
       else if (left === before || this.#steps >= STEPS_MAX) return left;
     }
   }
@@ -155,7 +179,7 @@ class History {
     return this.#isContradiction(blind) ? blind : undefined;
   }
 
-  /** False also where that takes too long to say. */
+  /** True if the set is non-linearizable. Returns false if the search exceeds its budget. */
   #isContradiction(set: readonly Operation[]): boolean {
     if (set.length === 0 || this.#steps >= STEPS_MAX) return false;
     const until = this.#steps + this.#stepsMax;
@@ -169,7 +193,7 @@ class History {
     return verdict === 'not-linearizable';
   }
 
-  /** The set, and the effects that its results may come from. */
+  /** Returns the set plus the effects that its results may depend on. */
   #withSources(set: readonly Operation[]): readonly Operation[] {
     const kept = new Map(set.map((operation) => [operation.id, operation]));
     for (const operation of kept.values()) {
@@ -179,7 +203,7 @@ class History {
     return this.#all.flatMap(({ id }) => kept.get(id) ?? []);
   }
 
-  /** The set without those whose results may come from outside of it. */
+  /** Returns the set without the operations whose results may depend on operations outside it. */
   #closed(set: readonly Operation[]): readonly Operation[] {
     let closed = set;
     for (;;) {
@@ -196,12 +220,15 @@ class History {
   }
 }
 
-/** Elements that it read. */
+/** Returns the number of elements that the operation read. */
 function sizeOf({ elements = [], steps = [] }: Operation): number {
   return steps.reduce((sum, { list = [] }) => sum + list.length, elements.length);
 }
 
-/** How much more a step takes than one whose states are small: a search remembers every state that it met, and a text may be long. */
+/**
+ * Estimates the cost of a search step relative to one with small states. A search stores every state that it
+ * visits, and string states can be long.
+ */
 export function weightOf(operations: readonly Operation[]): number {
   return operations.reduce((most, { result }) => {
     const characters = typeof result === 'string' ? result.length : 0;
@@ -209,7 +236,10 @@ export function weightOf(operations: readonly Operation[]): number {
   }, 1);
 }
 
-/** Whether every effect that a result in the set may come from is in it too. `history`: in the order of invocation. */
+/**
+ * True if the set includes every effect that its results may depend on. `history` must be in invocation
+ * order.
+ */
 export function isSelfContained(
   model: Model,
   history: readonly Operation[],
@@ -219,7 +249,10 @@ export function isSelfContained(
   return set.every((operation) => sourcesOutside(model, history, kept, operation).next().done === true);
 }
 
-/** What it may have its result from and is not kept. What a kept operation has certainly replaced before is no source. */
+/**
+ * Yields the operations outside `kept` that the operation's result may depend on. Effects that a kept
+ * operation had certainly overwritten are excluded.
+ */
 function* sourcesOutside(
   model: Model,
   history: readonly Operation[],

@@ -1,4 +1,7 @@
-/** Why a history is not linearizable: the fewest operations that contradict each other, and where the last order of them fails. */
+/**
+ * Explains why a history is not linearizable: a minimal set of contradicting operations, and the point at
+ * which the last valid order fails.
+ */
 import { contradictionIn } from './contradiction.ts';
 import { lastOrderOf } from './last-order.ts';
 import type { Model } from './model.ts';
@@ -10,25 +13,28 @@ import { operationText } from './value-text.ts';
 export interface Explanation {
   readonly key: string | null;
   /**
-   * The fewest operations found that no order explains, in the order of their invocation. Leaving out any one of them, or waiting for one
-   * return less, leaves a history that has an order.
+   * The smallest non-linearizable set of operations found, in invocation order. Removing any one of them, or
+   * ignoring one return, makes the set linearizable.
    */
   readonly contradiction: readonly ExplainedOperation[];
-  /** The last order that explained them, each with what the object held after it. */
+  /** The last valid order of these operations, each with the object's state after it. */
   readonly lastOrder: readonly { readonly id: string; readonly leaves: string }[];
-  /** The operation with whose return that order failed, and no other was left. */
+  /** The id of the operation whose return ruled out the last valid order. */
   readonly stuckAt: string;
-  /** When that was. */
+  /** The time at which `stuckAt` returned. */
   readonly failsAt: number;
-  /** Whatever `stuckAt` can have found, in any order that explains the rest; empty where that cannot be said. */
+  /**
+   * Every state that `stuckAt` could have observed in a valid order of the other operations. Empty if this
+   * cannot be determined.
+   */
   readonly possible: readonly string[];
-  /** The operation that put there what a failing read gave, unless nobody did. */
+  /** The operation that wrote the value that a failing read returned, or null if there is none. */
   readonly origin: ExplainedOperation | null;
-  /** The value with which the whole history has an order if it was there from the beginning; absent where that is not all that is wrong. */
+  /** An initial value that would make the whole history linearizable. Absent if no such value was found. */
   readonly missingInitial?: string;
-  /** Where and why it fails, for a student: a few sentences, in this order. */
+  /** A few sentences for a student on where and why the history fails, in reading order. */
   readonly story: readonly string[];
-  /** The operations one a line, and the story. */
+  /** The full explanation: one line per operation, followed by the sentences of `story`. */
   readonly text: string;
 }
 
@@ -37,11 +43,15 @@ export interface ExplainedOperation {
   readonly process: string;
   readonly text: string;
   readonly invoked: number;
-  /** null: it never returned. */
+  /** Null if the operation never returned. */
   readonly completed: number | null;
 }
 
-/** @param moment writes a time of the history: `1.342076 s` */
+/**
+ * Builds the explanation for a non-linearizable history.
+ *
+ * @param moment Formats a timestamp of the history, such as `1.342076 s`.
+ */
 export function explain(
   model: Model,
   operations: readonly Operation[],
@@ -83,7 +93,10 @@ function objectText({ name }: Model, key: string | undefined): string {
   return key === undefined ? `the ${name}` : `key ${key}`;
 }
 
-/** The last to put there what a read gave, before or after it. */
+/**
+ * Returns the last operation to write the value that the read returned. If none was invoked in time, returns
+ * a later one.
+ */
 function originOf(model: Model, operations: readonly Operation[], read: Operation): Operation | undefined {
   if (!isOfOne(model, read)) return undefined;
   const writers = operations.filter((other) => model.needs({ ...read, completed: null }, other));

@@ -2,14 +2,17 @@ const SEEDS = [0x2f6e2b1b, 0x85ebca77, 0xc2b2ae3d, 0x27d4eb2f] as const;
 const STATE_SEEDS = [0x165667b1, 0xd3a2646d, 0xfd7046c5, 0xb55a4f09] as const;
 const MARK_SEEDS = [0x2545f491, 0x6c8e9cf5, 0xbe5466cf, 0x4cf5ad43] as const;
 
-/** 128 bits that stand for a set of small numbers, kept up with every change (Zobrist): the order of the changes makes no difference. */
+/**
+ * An incrementally updated 128-bit Zobrist hash of a set of small integers. The order of updates does not
+ * affect it.
+ */
 export class Fingerprint {
   #a = 0;
   #b = 0;
   #c = 0;
   #d = 0;
 
-  /** Puts it in, or takes it out again. */
+  /** Adds the member if it is absent, and removes it if it is present. */
   toggle(member: number): void {
     this.#a ^= mix(member, SEEDS[0]);
     this.#b ^= mix(member, SEEDS[1]);
@@ -17,7 +20,7 @@ export class Fingerprint {
     this.#d ^= mix(member, SEEDS[3]);
   }
 
-  /** The fingerprint of the set together with two numbers. The last word is never 0. */
+  /** Returns the fingerprint of the set combined with two numbers. The last word is never 0. */
   with(state: number, mark: number): readonly [number, number, number, number] {
     return [
       (this.#a ^ mix(state, STATE_SEEDS[0]) ^ mix(mark, MARK_SEEDS[0])) >>> 0,
@@ -28,7 +31,7 @@ export class Fingerprint {
   }
 }
 
-/** A well-spread 32-bit number for each `value` and `seed` (the finaliser of MurmurHash3). */
+/** Hashes `value` and `seed` to a well-distributed 32-bit number, using the MurmurHash3 finaliser. */
 export function mix(value: number, seed: number): number {
   let hash = Math.imul(value, 0x9e3779b1) ^ seed;
   hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);

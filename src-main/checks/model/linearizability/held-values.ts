@@ -3,15 +3,18 @@ import type { Value } from './operation.ts';
 
 const NONE = -1;
 
-/** What the operations on an object that holds one value find there and leave, as small numbers; -1 for nothing in particular. */
+/**
+ * The values that operations on a single-value object require and write, encoded as small integers. -1 means
+ * none.
+ */
 export class HeldValues {
   readonly initial: number;
-  /** What an operation must find. */
+  /** The value that each operation must observe. */
   readonly finds: Int32Array;
-  /** What it must not find. */
+  /** The value that each operation must not observe. */
   readonly findsNot: Int32Array;
   readonly leaves: Int32Array;
-  /** Operations that make no difference to each other: the same number. */
+  /** The equivalence class of each operation. Interchangeable operations have the same number. */
   readonly kind: Int32Array;
   readonly kinds: number;
   readonly count: number;
@@ -27,7 +30,7 @@ export class HeldValues {
     this.initial = numberOf(initial);
     this.finds = Int32Array.from(exchanges, ({ finds }) => numberOf(finds));
     this.findsNot = Int32Array.from(exchanges, ({ findsNot }) => numberOf(findsNot));
-    // Nobody can tell apart what nobody looks for.
+    // Values that no operation observes are indistinguishable, so they share one number.
     const unseen = numbers.size;
     this.leaves = Int32Array.from(exchanges, ({ finds, leaves }) =>
       leaves === undefined || leaves === finds ? NONE : (numbers.get(leaves) ?? unseen),

@@ -1,28 +1,31 @@
-/** Where a contradiction shows: the return with which the last order fails, and the order that explained everything until then. Pure. */
+/**
+ * Locates a contradiction: the return that rules out the last valid order, and the order that was valid until
+ * then.
+ */
 import { weightOf } from './contradiction.ts';
 import type { Model } from './model.ts';
 import type { Operation } from './operation.ts';
 import { searchOrder, type SearchResult } from './search.ts';
 
 export interface LastOrder {
-  /** The operation whose return leaves no order. */
+  /** The operation whose return rules out every order. */
   readonly failing: Operation;
-  /** What explains all that had returned before, each with the state that it leaves. */
+  /** An order that is valid for all earlier returns, with the state after each operation. */
   readonly steps: readonly { readonly operation: Operation; readonly state: unknown }[];
   /**
-   * Every state in which the failing operation can have found the object, in any order that explains the rest; undefined where the rest
-   * needs it, or is too much to try.
+   * Every state that the failing operation could have observed in a valid order of the others. Undefined if
+   * the others depend on it, or are too many to enumerate.
    */
   readonly found: readonly unknown[] | undefined;
 }
 
-/** Sets of operations double with each one. */
+/** The maximum number of operations to enumerate. The number of subsets doubles with each operation. */
 const TRIED_MAX = 14;
 const CACHE_BYTES_MAX = 64 * 1024 * 1024;
 const LOOKS_MAX = 200;
 const LOOKED_AT_EACH_MAX = 64;
 
-/** @param few operations that have no order, narrowed down to those that contradict each other */
+/** @param few A non-linearizable set of operations, already shrunk to those that contradict each other. */
 export function lastOrderOf(model: Model, few: readonly Operation[]): LastOrder {
   const returns = few.filter(({ completed }) => completed !== null).toSorted(byReturn);
   const at = firstWithout(
@@ -41,7 +44,10 @@ export function lastOrderOf(model: Model, few: readonly Operation[]): LastOrder 
   };
 }
 
-/** The first for which `fails`; -1 if there is none. Of many it is found by halves, because what fails once fails from then on. */
+/**
+ * Returns the first index for which `fails` is true, or -1. Large ranges use binary search, because all
+ * indexes after a failing one also fail.
+ */
 function firstWithout(count: number, fails: (at: number) => boolean): number {
   let from = 0;
   if (count > LOOKED_AT_EACH_MAX) {
@@ -59,7 +65,10 @@ function byReturn(a: Operation, b: Operation): number {
   return (a.completed ?? Infinity) - (b.completed ?? Infinity);
 }
 
-/** What was known once the first `count` had returned. What others will give nobody knew yet. */
+/**
+ * Returns the history as known after the first `count` returns. The results of the other operations are still
+ * unknown.
+ */
 function knownBy(
   model: Model,
   few: readonly Operation[],
@@ -98,7 +107,10 @@ function stepsOf(model: Model, order: readonly Operation[]): LastOrder['steps'] 
   });
 }
 
-/** Tries every order of the others, and looks at each place where the failing one could stand. */
+/**
+ * Enumerates the orders of the other operations and collects the state at each position that the failing one
+ * could take.
+ */
 function statesFound(
   model: Model,
   others: readonly Operation[],
@@ -119,7 +131,7 @@ function statesFound(
       const after = model.step(state, next);
       if (after !== undefined && ends(taken | (1 << at), after)) isEnding = true;
     }
-    // Whoever had returned before it was called stands before it.
+    // Every operation that returned before the failing one was invoked must precede it.
     if (isEnding && firstReturn >= failing.invoked) found.set(model.identify(state), state);
     known.set(name, isEnding);
     return isEnding;

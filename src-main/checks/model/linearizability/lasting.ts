@@ -1,9 +1,15 @@
 import type { HeldValues } from './held-values.ts';
 import type { Remaining } from './remaining.ts';
 
-/** Says of a stretch of time whether somebody must have found or left something else there meanwhile. */
+/**
+ * Determines whether a value can have stayed unchanged during an interval, given what operations in that
+ * interval observed or wrote.
+ */
 export class Lasting {
-  /** By place: of the operations that were called there or later, the first return of one, and of one that saw another value than that one. */
+  /**
+   * For each position, the earliest return among the operations invoked at or after it. `#value` is the value
+   * that this operation saw, and `#other` is the earliest return of an operation that saw a different value.
+   */
   readonly #first: Int32Array;
   readonly #value: Int32Array;
   readonly #other: Int32Array;
@@ -31,14 +37,14 @@ export class Lasting {
     }
   }
 
-  /** Whether the value can have stood there all the time between two places. */
+  /** True if the object can have held the value for the whole interval between two positions. */
   canLast(value: number, from: number, to: number): boolean {
     const end = value === this.#value[from] ? this.#other[from] : this.#first[from];
     return (end ?? 0) > to;
   }
 }
 
-/** The only value that it is compatible with; -2 for none; undefined for any. */
+/** Returns the only value compatible with an operation: -2 if there is none, undefined if any value is. */
 function seenBy(finds = -1, leaves = -1): number | undefined {
   if (finds === -1 && leaves === -1) return undefined;
   if (finds !== -1 && leaves !== -1) return -2;

@@ -1,77 +1,93 @@
-/** What a sequential object does: the specification that a history is judged by. */
+/** The sequential specification that a history is checked against. */
 import type { Operation, Value } from './operation.ts';
 import type { SearchBudget, SearchResult } from './search-result.ts';
 
-/** What an operation has to do with the one value that an object holds. */
+/** The precondition and effect of an operation on an object that holds a single value. */
 export interface Exchange {
-  /** It can only be where this stands. */
+  /** The value that the object must hold before the operation. */
   readonly finds?: Value;
-  /** It can be anywhere but where this stands. */
+  /** A value that the object must not hold before the operation. */
   readonly findsNot?: Value;
-  /** What stands there afterwards; undefined where it changes nothing. */
+  /** The value after the operation. Undefined if the operation changes nothing. */
   readonly leaves?: Value;
 }
 
-/** A few operations as if the others had never been. What is not said here is as the model says it. */
+/**
+ * Describes a subset of a history as if the other operations had never happened. Omitted members default to
+ * those of the model.
+ */
 export interface Apart {
-  /** As {@link Model.needs}, for operations that are changed like this. */
+  /** Like {@link Model.needs}, for operations adjusted by `among`. */
   readonly needs: Model['needs'];
   readonly replaces?: Model['replaces'];
   readonly effectOf?: Model['effectOf'];
-  /** Any few of them are whole by themselves: nothing needs anything. */
+  /** Set if no operation depends on another, so every subset is self-contained. */
   readonly isFree?: true;
-  /** What they would have given among themselves. */
+  /** Returns the operations with the results that they would have if no others existed. */
   readonly among: (set: readonly Operation[]) => readonly Operation[];
 }
 
 /**
- * A deterministic sequential object. To add one, say how it begins, what each call makes of it, and which states are the same.
- * `State` must not be changed once it was given out.
+ * A deterministic sequential object. To add a model, define its initial state, the effect of each call, and
+ * which states are equivalent. `State` values must be immutable.
  */
 export interface Model<State = unknown> {
   readonly name: string;
   readonly initial: State;
-  /** The calls that it knows. */
+  /** The names of the supported calls. */
   readonly calls: readonly string[];
-  /** The state after the operation; undefined if it cannot have given its result in this state. */
+  /** Returns the state after the operation, or undefined if its result is impossible in this state. */
   step(state: State, operation: Operation): State | undefined;
-  /** Equal for states that behave alike from here on, and for no others. */
+  /** Returns a key that is equal for two states if and only if they behave identically from now on. */
   identify(state: State): string | number | boolean | null;
-  /** The state in words, for explanations. */
+  /** Formats the state for explanations. */
   describe(state: State): string;
   /**
-   * For an object that is nothing but the value that it holds, and begins with `initial`: all that `step` says of the operation. An order is
-   * found far sooner then. undefined for an operation of which that cannot be said.
+   * For an object that is just a single value, starting at `initial`: describes `step` for the operation as a
+   * precondition and an effect. This enables a much faster search. Returns undefined if the operation cannot
+   * be described that way.
    */
   readonly exchange?: (operation: Operation) => Exchange | undefined;
   /**
-   * A faster way to find an order, or that there is none; undefined where this history has to be searched like any other.
-   * @param operations in the order of their invocation
+   * An optional specialised search. Returns undefined if this history needs the general search.
+   *
+   * @param operations The operations, in invocation order.
    */
   readonly search?: (operations: readonly Operation[], budget: SearchBudget) => SearchResult | undefined;
-  /** The same object, begun with another value; absent where only one beginning makes sense. */
+  /** Returns the same model with a different initial value. Absent if the initial state is fixed. */
   readonly startingWith?: (value: Value) => Model;
-  /** The value that it was begun with, where somebody said so. */
+  /** The initial value, if the user specified one. */
   readonly begunWith?: Value;
-  /** The same object as those saw it who made this history: states that they cannot have told apart are one. */
+  /** Returns a model in which states that this history cannot distinguish are merged. */
   readonly seenBy?: (history: readonly Operation[]) => Model;
-  /** Nobody who only looks saw this state, nor any that comes of it until somebody replaces it. */
+  /** True if no read observed this state, or any state reachable from it without an overwrite. */
   isUnseen?(state: State): boolean;
-  /** It is a store of many such objects, each under a key. Of any other model there is one a history, unless its operations name keys. */
+  /**
+   * True for a store of many objects, one per key. Other models have one object per history unless the
+   * operations name keys.
+   */
   readonly isKeyed: boolean;
-  /** Whether the operation leaves every state as it is: one whose result nobody knows says nothing then. */
+  /**
+   * True if the operation never changes the state. Such an operation can be ignored if its result is unknown.
+   */
   readonly reads: (operation: Operation) => boolean;
   /**
-   * Whether `operation` may have given its result because of `other`. What no kept operation needs can be left out of a history that has
-   * an order, and what is left has one: this is how contradictions are narrowed down.
+   * True if the result of `operation` may depend on `other`. Removing operations that no remaining operation
+   * depends on preserves linearizability, which is how contradictions are shrunk.
    */
   readonly needs: (operation: Operation, other: Operation) => boolean;
-  /** Whether what was there before certainly made no difference any more once it had returned. */
+  /** True if the previous state is certainly irrelevant once the operation has returned. */
   readonly replaces: (operation: Operation) => boolean;
-  /** Every change counts for every read: only reads can be left out of a history. */
+  /** Set if every read depends on every update, so only reads can be removed from a history. */
   readonly isIndivisible?: true;
-  /** What the operation did, without what it says of the state that it found; undefined where that is nothing. */
+  /**
+   * Returns the operation's effect without its observation of the previous state, or undefined if it has no
+   * effect.
+   */
   readonly effectOf: (operation: Operation) => Operation | undefined;
-  /** How a few operations of a history look without all others, where reads of the object tell of every change; undefined where nobody can say. */
+  /**
+   * For objects whose reads reveal every update: describes how subsets of the history behave in isolation.
+   * Returns undefined if that cannot be determined.
+   */
   readonly apart?: (history: readonly Operation[]) => Apart | undefined;
 }

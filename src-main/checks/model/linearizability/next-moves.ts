@@ -2,28 +2,33 @@ import { mix } from './fingerprint.ts';
 import type { HeldValues } from './held-values.ts';
 import type { Remaining } from './remaining.ts';
 
-/** An operation that is put next, or `~operation` for one of which it is settled that nobody saw what it left. */
+/** The operation to linearize next, or `~operation` to decide that its written value was never observed. */
 export type Move = number;
 
 export interface Moves {
   readonly moves: readonly Move[];
-  /** The place of the last call of those that can have gone unseen; 0 if there are none. */
+  /**
+   * The position of the last invocation among the writes that may have gone unobserved, or 0 if there are
+   * none.
+   */
   readonly lastFree: number;
 }
 
-/** What may come next in an order of operations on an object that holds one value; see {@link ValueSearch}. */
+/**
+ * Generates the candidate next moves in a linearization of a single-value object. See {@link ValueSearch}.
+ */
 export class NextMoves {
   readonly #values: HeldValues;
   readonly #remaining: Remaining;
-  /** Counts the questions; what is marked with another number is of an earlier one. */
+  /** Incremented for each query. Array entries stamped with an older number are stale. */
   #question = 0;
-  /** By kind of operation, the one that returns first. */
+  /** For each equivalence class of operations, the one that returns first. */
   readonly #first: Int32Array;
   readonly #firstAt: Int32Array;
-  /** By value: somebody who was called looks for it. */
+  /** For each value, the stamp of the last query in which an invoked operation needed it. */
   readonly #wantedAt: Int32Array;
 
-  /** With each number something else is tried first. */
+  /** Selects the order in which moves are tried. Each number gives a different order. */
   luck = 0;
 
   constructor(values: HeldValues, remaining: Remaining) {
@@ -35,9 +40,11 @@ export class NextMoves {
   }
 
   /**
-   * @param value which stands there, and which everybody who was called and only looks for it has found
-   * @param deadline the place of the first return that is left: who is called later comes later
-   * @param freeUntil whoever was called before this place, and replaces any value, can have done so unseen
+   * Returns the candidate moves, most promising first.
+   *
+   * @param value The current value. All invoked read-only operations that need it are already linearized.
+   * @param deadline The position of the first remaining return. Operations invoked later must come later.
+   * @param freeUntil Unconditional writes invoked before this position may have taken effect unobserved.
    */
   from(value: number, deadline: number, freeUntil: number): Moves {
     const { calledAt, returnedAt } = this.#remaining;
@@ -47,7 +54,10 @@ export class NextMoves {
     const blocked = this.#remaining.operationAt(deadline);
     const target = finds[blocked] ?? -1;
     const moves: Move[] = [];
-    /** Who never returned can help later as well: they come last, unless they help who must return first. */
+    /**
+     * Operations that never returned can also be used later, so try them last unless they unblock the next
+     * return.
+     */
     const spare: Move[] = [];
     for (const kind of kinds) {
       const operation = this.#first[kind] ?? 0;
@@ -66,14 +76,14 @@ export class NextMoves {
     return { moves: [...moves, ...spare], lastFree };
   }
 
-  /** It must be put where it finds what it found, and there may be few such places. */
+  /** True if the operation returned and requires a specific value, so it may fit in only a few positions. */
   #isBound(operation: number): boolean {
     return this.#values.finds[operation] !== -1 && this.#remaining.returnedAt[operation] !== 0;
   }
 
   /**
-   * What most often leads to an order, as measured: those that are hard to place, then those that help who must return first. Where that is of no
-   * use, chance is.
+   * Orders moves by a heuristic that performed best in measurements: constrained operations first, then those
+   * that unblock the next return. Ties are broken by an order that depends on `luck`.
    */
   #byPromise(a: number, b: number, target: number): number {
     const { leaves } = this.#values;
@@ -126,7 +136,10 @@ export class NextMoves {
     return { kinds, mustLeave, lastFree };
   }
 
-  /** Who never returned need not find anything; but if what it leaves is wanted, so is what it must find for that. */
+  /**
+   * Propagates demand. An operation that never returned is optional, but if the value it writes is needed, so
+   * is the value it requires.
+   */
   #passOn(kinds: readonly number[]): void {
     const { finds, leaves } = this.#values;
     for (let isChanged = true; isChanged;) {

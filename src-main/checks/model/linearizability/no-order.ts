@@ -1,6 +1,6 @@
 import type { ExplainedOperation } from './explain.ts';
 
-/** The finding in one sentence, for people who have the trace before them. */
+/** Describes a linearizability violation in one sentence, for display next to the trace. */
 export function noOrderOf(
   key: string | null,
   few: readonly Pick<ExplainedOperation, 'process' | 'text'>[],

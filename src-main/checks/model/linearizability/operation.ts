@@ -1,6 +1,9 @@
-/** The client operations of a history, as every model and judge sees them. */
+/** The representation of client operations that all models and searches share. */
 
-/** What is written and read: compared by identity, so that composite values must be given as text. */
+/**
+ * A value that is written or read. Values are compared with `===`, so composite values must be encoded as
+ * strings.
+ */
 export type Value = string | number | boolean | null;
 
 /** One step of a transaction. */
@@ -14,35 +17,44 @@ export interface Step {
 }
 
 export interface Operation {
-  /** Unique within its history. */
+  /** Unique within the history. */
   readonly id: string;
-  /** Who called: one call at a time. */
+  /** The client that made the call. Each client makes one call at a time. */
   readonly process: string;
-  /** The call: `read`, `write`, `cas`, `append`, `delete`, `acquire`, `release`, `enqueue`, `dequeue`, `add`, `txn`. */
+  /**
+   * The name of the call: `read`, `write`, `cas`, `append`, `delete`, `acquire`, `release`, `enqueue`,
+   * `dequeue`, `add` or `txn`.
+   */
   readonly call: string;
-  /** Names the object; absent in histories of a single one. */
+  /** The key of the object. Absent if the history has only one object. */
   readonly key?: string;
-  /** What was written, appended, or put in place of `expected`. */
+  /** The value written, appended, or swapped in for `expected`. */
   readonly value?: Value;
   readonly expected?: Value;
   /**
-   * What it gave: the value of a read or dequeue, whether a cas or acquire succeeded, null for what only succeeds. undefined: nobody
-   * knows.
+   * The value of a read or dequeue, the success of a cas or acquire, or null for calls that return nothing.
+   * Undefined if the result is unknown.
    */
   readonly result: Value | undefined;
-  /** The elements that a read of a set gave. They count only where `result` is known. */
+  /** The elements returned by a read of a set. Valid only if `result` is known. */
   readonly elements?: readonly Value[];
-  /** The steps of a transaction, in their order; for all others they happen at one moment. Values read count only where `result` is known. */
+  /**
+   * The steps of a transaction, in order. They take effect atomically. Values read are valid only if `result`
+   * is known.
+   */
   readonly steps?: readonly Step[];
-  /** Only what others of a few had put there stands in `result`: the rest was left out with those who did. */
+  /** True if the history was shrunk and `result` keeps only the parts written by the remaining operations. */
   readonly partial?: boolean;
-  /** In the order of real time; equal times count as at once. */
+  /** The invocation time. Operations with equal timestamps count as concurrent. */
   readonly invoked: number;
-  /** null: it never returned, and may take effect at any time after its invocation, or never. */
+  /**
+   * The return time. Null if the operation never returned; it may then take effect at any time after its
+   * invocation, or never.
+   */
   readonly completed: number | null;
 }
 
-/** As a history looked at that moment: what had not returned might still take effect, or not. */
+/** Returns the history as of the given time. Operations still in flight at that time become pending. */
 export function knownUntil(operations: readonly Operation[], until: number): Operation[] {
   return operations
     .filter(({ invoked }) => invoked <= until)

@@ -1,19 +1,22 @@
 /**
- * Objects whose reads tell of every change leave no choice: it is known what came before what. An order of their operations is found, or shown
- * not to exist, in one pass (as Elle does it, Kingsbury and Alvaro 2020, here with real time).
+ * Checks objects whose reads reveal every update. The order of the updates is then known, so one pass finds a
+ * linearization or proves that none exists. This is Elle's approach (Kingsbury and Alvaro 2020), with
+ * real-time order.
  */
 import { knownUntil, type Operation } from './operation.ts';
 import type { SearchResult } from './search-result.ts';
 
-/** Stands in an order at a place of its own: an operation, or a mark that only others are tied to. */
+/**
+ * A vertex of the precedence graph: an operation, or an auxiliary marker that only connects other vertices.
+ */
 export type Place = number;
 
-/** A partial order. Places 0 to `operations.length - 1` are the operations. */
+/** A partial order. Vertices 0 to `operations.length - 1` are the operations. */
 export class Precedence {
   readonly #after: Place[][];
-  /** How many places must come before each. */
+  /** The number of predecessors of each vertex. */
   readonly #waits: number[];
-  /** Marks that the first of several places is enough for. */
+  /** The markers that need only one of their predecessors. */
   readonly #anyOf = new Set<Place>();
 
   constructor(operations: number) {
@@ -21,13 +24,16 @@ export class Precedence {
     this.#waits = new Array<number>(operations).fill(0);
   }
 
-  /** Comes once all that was said to come before it did. */
+  /** Adds a marker that is reached once all its predecessors are. */
   mark(): Place {
     this.#after.push([]);
     return this.#waits.push(0) - 1;
   }
 
-  /** Comes as soon as one of these did; never if there are none. */
+  /**
+   * Adds a marker that is reached as soon as any of the given vertices is. With no vertices it is never
+   * reached.
+   */
   firstOf(places: readonly Place[]): Place {
     const mark = this.mark();
     for (const place of places) this.#after[place]?.push(mark);
@@ -41,14 +47,15 @@ export class Precedence {
     this.#waits[later] = (this.#waits[later] ?? 0) + 1;
   }
 
-  /** No order has a place for it. */
+  /** Marks a vertex as impossible to place in any order. */
   never(place: Place): void {
     this.#waits[place] = Infinity;
   }
 
   /**
-   * Whatever may come next does no harm by coming, so that nothing has to be taken back.
-   * @param operations in the order of their invocation
+   * Sorts the operations topologically. Placing a ready vertex is always safe, so no backtracking is needed.
+   *
+   * @param operations The operations, in invocation order.
    */
   order(operations: readonly Operation[]): { readonly order: readonly number[]; readonly isWhole: boolean } {
     const waits = [...this.#waits];
@@ -80,9 +87,11 @@ export class Precedence {
 }
 
 /**
- * An order, or the first return with which there is none.
- * @param operations in the order of their invocation
- * @param precedenceOf what they tell of each other; of an operation that never returned nobody knows what it gave
+ * Finds a linearization, or the first return that rules one out.
+ *
+ * @param operations The operations, in invocation order.
+ * @param precedenceOf Builds the constraints between operations. It must treat the result of an operation
+ *   that never returned as unknown.
  */
 export function orderByPrecedence(
   operations: readonly Operation[],

@@ -1,19 +1,20 @@
 import type { Operation } from './operation.ts';
 
 /**
- * The invocations and returns of the operations that are not in an order yet, in the order of time: a doubly linked list, from which an
- * operation is taken and to which it is given back at once (Lowe 2017). At equal times invocations come first: these overlap.
+ * The invocations and returns of the operations not yet linearized, in time order. It is a doubly linked list
+ * with constant-time removal and restoration (Lowe 2017). At equal times invocations come first, so the
+ * operations overlap.
  */
 export class Remaining {
-  /** Places count from 1; 0 stands before the first and behind the last. */
+  /** The next links. Positions start at 1, and 0 is the sentinel at both ends. */
   readonly next: Int32Array;
   readonly #previous: Int32Array;
-  /** The operation of each place; invocations as they are, returns as `~operation`. */
+  /** The operation at each position: `operation` for an invocation, `~operation` for a return. */
   readonly #what: Int32Array;
-  /** One more than the last. */
+  /** The last position plus one. */
   readonly places: number;
   readonly calledAt: Int32Array;
-  /** 0 for one that never returned. */
+  /** The position of each operation's return, or 0 if it never returned. */
   readonly returnedAt: Int32Array;
 
   constructor(operations: readonly Operation[]) {
@@ -48,14 +49,14 @@ export class Remaining {
     return what < 0 ? ~what : what;
   }
 
-  /** Whoever walks along the list can go on from its call. */
+  /** Unlinks the operation. Its own links stay valid, so an iteration can continue from its invocation. */
   take(operation: number): void {
     const returned = this.returnedAt[operation] ?? 0;
     if (returned !== 0) this.#unlink(returned);
     this.#unlink(this.calledAt[operation] ?? 0);
   }
 
-  /** Undoes {@link take}; what was taken last must come back first. */
+  /** Undoes {@link take}. Operations must be restored in reverse order of removal. */
   giveBack(operation: number): void {
     this.#relink(this.calledAt[operation] ?? 0);
     const returned = this.returnedAt[operation] ?? 0;

@@ -1,8 +1,8 @@
-/** What a search for an order may take, and what it says. */
+/** The budget and the result of a linearization search. */
 export interface SearchBudget {
-  /** Asked now and then: the search is to end undecided. */
+  /** Polled periodically. If it returns true, the search ends with an unknown verdict. */
   readonly isOver: () => boolean;
-  /** So much the cache of tried configurations may take, about. */
+  /** The approximate memory limit for the cache of visited configurations. */
   readonly cacheBytesMax: number;
 }
 
@@ -10,17 +10,17 @@ export type SearchVerdict = 'linearizable' | 'not-linearizable' | 'unknown';
 
 export interface SearchResult {
   readonly verdict: SearchVerdict;
-  /** Positions of operations in the order found; empty if there is none. */
+  /** The indexes of the operations in linearization order. Empty if no linearization was found. */
   readonly order: readonly number[];
   /**
-   * Where a history has no order: with the return of this operation there is none any more, whatever came later. Where it is undecided:
-   * no order that was tried got past it.
+   * For a non-linearizable history, the operation whose return rules out every order, regardless of later
+   * events. For an unknown verdict, the operation that no attempted order got past.
    */
   readonly stuckAt: number | undefined;
-  /** Why it is unknown. */
+  /** Why the verdict is unknown. */
   readonly reason: 'deadline' | 'memory' | undefined;
   readonly steps: number;
 }
 
-/** Between two questions whether the budget is used up. */
+/** The number of search steps between budget checks. */
 export const STEPS_BETWEEN_LOOKS = 1_024;

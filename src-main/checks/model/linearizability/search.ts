@@ -1,4 +1,7 @@
-/** The search for an order in which a sequential object gives what a history shows. Pure: who calls it decides when it has taken too long. */
+/**
+ * Searches for a linearization: an order of the operations in which a sequential object returns the recorded
+ * results. The search reads no clock; the caller decides when it has run too long.
+ */
 import { HeldValues } from './held-values.ts';
 import type { Exchange, Model } from './model.ts';
 import type { Operation, Value } from './operation.ts';
@@ -9,7 +12,7 @@ import { ValueSearch } from './value-search.ts';
 export type { SearchBudget, SearchResult, SearchVerdict } from './search-result.ts';
 export { STEPS_BETWEEN_LOOKS } from './search-result.ts';
 
-/** Operations of one object; the order in which they are given is of no importance. */
+/** Searches for a linearization of the operations on one object. They can be passed in any order. */
 export function searchOrder<State>(
   model: Model<State>,
   operations: readonly Operation[],
@@ -43,7 +46,10 @@ function searchSorted<State>(
     : new StateSearch(seen, operations, budget).run();
 }
 
-/** An unlucky choice at the beginning can take for ever, and another one a moment: it is better to begin anew now and then. */
+/**
+ * Runs the value search with restarts, because one bad early choice can take very long while another choice
+ * finishes at once.
+ */
 function searchAgain(
   values: HeldValues,
   operations: readonly Operation[],
@@ -57,7 +63,10 @@ function searchAgain(
   }
 }
 
-/** undefined where the object is more than a value, or an operation says too little. */
+/**
+ * Returns the precondition and effect of each operation, or undefined if the model or any operation cannot be
+ * described that way.
+ */
 function exchangesOf<State>(
   { exchange }: Model<State>,
   operations: readonly Operation[],

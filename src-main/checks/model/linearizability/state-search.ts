@@ -1,6 +1,6 @@
 /**
- * The search for an order of the operations on any object: Wing and Gong's, with Lowe's cache of configurations that have been tried (Testing
- * for linearizability, 2017), as Porcupine has it.
+ * The general linearization search for any model: Wing and Gong's algorithm with Lowe's cache of visited
+ * configurations (Testing for linearizability, 2017), as implemented in Porcupine.
  */
 import { Chains } from './chains.ts';
 import { Configurations } from './configurations.ts';
@@ -16,18 +16,23 @@ export class StateSearch<State> {
   readonly #transitions: Transitions<State>;
   readonly #remaining: Remaining;
   readonly #isUnseen: (state: number) => boolean;
-  /** Operations that change nothing, whatever they find: put there as soon as they fit, they are in nobody's way. */
+  /**
+   * Marks read-only operations. They can be placed as soon as they fit, because they never affect other
+   * operations.
+   */
   readonly #isLooker: readonly boolean[];
-  /** Operations that must find something, by their returns; and those that put something new there, by their calls. */
+  /**
+   * Completed reads, sorted by return. `#replacers` holds the overwriting operations, sorted by invocation.
+   */
   readonly #lookers: Chains;
   readonly #replacers: Chains;
   readonly #taken = new Fingerprint();
   readonly #tried: Configurations;
-  /** Operations taken, and the state before each. */
+  /** The operations linearized so far, each with the state before it. */
   readonly #order: { readonly operation: number; readonly state: number }[] = [];
-  /** Operations that returned and are not in the order yet: those that never did need not be. */
+  /** The number of completed operations not yet linearized. Operations that never returned are optional. */
   #left: number;
-  /** The place of the return that no order got past. */
+  /** The position of the return that no order got past. */
   #stuckAt = 0;
   #steps = 0;
 
@@ -70,7 +75,7 @@ export class StateSearch<State> {
         } else place = next[place] ?? 0;
         continue;
       }
-      // A return of an operation that is not in the order: whatever comes next would come too late.
+      // This is the return of an operation that is not linearized yet, so the search must backtrack.
       this.#stuckAt = Math.max(this.#stuckAt, place);
       const last = this.#giveBack();
       if (last === undefined) return this.#result('not-linearizable', undefined);
@@ -80,7 +85,7 @@ export class StateSearch<State> {
     return this.#result('linearizable', undefined);
   }
 
-  /** Places the lookers that were called and fit. */
+  /** Linearizes all invoked read-only operations that fit the current state. */
   #placeLookers(state: number): void {
     const { next } = this.#remaining;
     for (let place = next[0] ?? 0; place !== 0 && this.#remaining.isCall(place); place = next[place] ?? 0) {
@@ -92,7 +97,10 @@ export class StateSearch<State> {
     }
   }
 
-  /** Somebody has yet to find something, and nobody can put it there in time. */
+  /**
+   * True if the state is a dead end: a remaining read cannot see it, and no overwrite can happen before that
+   * read returns.
+   */
   #isLost(state: number): boolean {
     if (!this.#isUnseen(state)) return false;
     const looker = this.#lookers.first(0);
@@ -105,7 +113,7 @@ export class StateSearch<State> {
     return true;
   }
 
-  /** Not tried before: the same operations taken, and the same state reached. */
+  /** True if this combination of linearized operations and state has not been visited. */
   #isNew(operation: number, state: number): boolean {
     this.#taken.toggle(operation);
     const isNew = this.#tried.add(this.#taken, state);
@@ -121,7 +129,7 @@ export class StateSearch<State> {
     if (this.#remaining.returnedAt[operation] !== 0) this.#left--;
   }
 
-  /** The last one that another could have stood in the place of. */
+  /** Backtracks to the most recent operation that had an alternative, and returns it. */
   #giveBack(): { readonly operation: number; readonly state: number } | undefined {
     for (let last = this.#order.pop(); last !== undefined; last = this.#order.pop()) {
       const { operation } = last;

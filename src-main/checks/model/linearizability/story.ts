@@ -1,4 +1,4 @@
-/** A contradiction in words, for a student. */
+/** Describes a linearizability violation in sentences for a student. */
 import type { LastOrder } from './last-order.ts';
 import type { Model } from './model.ts';
 import type { Operation } from './operation.ts';
@@ -6,25 +6,25 @@ import { operationText, valueText } from './value-text.ts';
 
 export interface Contradiction {
   readonly model: Model;
-  /** `key k1`, `the register`. */
+  /** The name of the object, such as `key k1` or `the register`. */
   readonly object: string;
-  /** In the order of their invocation. */
+  /** The contradicting operations, in invocation order. */
   readonly few: readonly Operation[];
-  /** How many operations on the object are left out. */
+  /** The number of other operations on the object, which are omitted. */
   readonly others: number;
   readonly last: LastOrder;
-  /** The operation that put there what a failing read gave, if anybody did. */
+  /** The operation that wrote the value that a failing read returned, if any. */
   readonly origin: Operation | undefined;
-  /** Writes a time of the history: `1.342076 s`. */
+  /** Formats a timestamp of the history, such as `1.342076 s`. */
   readonly moment: (at: number) => string;
 }
 
-/** A longer order is told by its end. */
+/** The maximum number of steps to describe. Only the end of a longer order is shown. */
 const STEPS_TOLD_MAX = 6;
-/** Only the last operations are listed where there are more. */
+/** The maximum number of operations to list. If there are more, the last ones are shown. */
 const LISTED_MAX = 40;
 
-/** The operations, one a line. */
+/** Lists the contradicting operations, one per line. */
 export function listText({ few, others, object, moment }: Contradiction): string {
   const heading =
     few.length === 1
@@ -42,7 +42,10 @@ export function listText({ few, others, object, moment }: Contradiction): string
   return [`${heading}${rest}:`, ...before, ...lines].join('\n');
 }
 
-/** The order that worked, the return that it does not survive, and why no other order does: a few sentences, in this order. */
+/**
+ * Returns sentences that describe the last valid order, the return that rules it out, and why no other order
+ * works.
+ */
 export function storyOf(contradiction: Contradiction): readonly string[] {
   const { last, moment } = contradiction;
   const at = moment(last.failing.completed ?? 0);
@@ -61,7 +64,7 @@ export function storyOf(contradiction: Contradiction): readonly string[] {
   ];
 }
 
-/** `write 1 (c1), then write 2 (c2); key k1 then holds 2`. */
+/** Describes an order: `write 1 (c1), then write 2 (c2); key k1 then holds 2`. */
 function orderText({ last: { steps }, model, object }: Contradiction): string {
   const told = steps.slice(-STEPS_TOLD_MAX).map(({ operation }) => named(operation));
   const left = steps.length - told.length;
@@ -69,7 +72,9 @@ function orderText({ last: { steps }, model, object }: Contradiction): string {
   return `${told.join(', then ')}; ${object} then ${holdsText(model, [steps.at(-1)?.state ?? model.initial])}`;
 }
 
-/** What real time says of its place, and what it must have found there. */
+/**
+ * Explains where real time forces the failing operation to be, and what state it must have observed there.
+ */
 function reasonText(contradiction: Contradiction): string {
   const { model, object, few, last } = contradiction;
   const { failing, found = [] } = last;
@@ -86,13 +91,15 @@ function reasonText(contradiction: Contradiction): string {
   return `${place} ${object} ${holdsText(model, found)}${fits ? '; where that fits it, the others no longer fit' : ''}`;
 }
 
-/** Whether a single operation put there what this one gives: no sum, and nothing that was read in several places. */
+/** True for a read whose result comes from a single write, rather than from a sum or from several keys. */
 export function isOfOne(model: Model, operation: Operation): boolean {
   const isWhole = model.apart === undefined && model.isIndivisible !== true && operation.steps === undefined;
   return isWhole && model.reads(operation);
 }
 
-/** Operations that are left out may have put other things there, but not this. */
+/**
+ * Says only which value the object does not hold, because omitted operations may have written other values.
+ */
 function notHeld({ result }: Operation): string {
   return result === null ? 'is not empty' : `does not hold ${valueText(result ?? null)}`;
 }
@@ -101,7 +108,7 @@ function neverThere({ result }: Operation): string {
   return `nobody had put ${valueText(result ?? null)} there by then`;
 }
 
-/** Where the answer of a read was from. */
+/** Explains where the value that a read returned came from. */
 function originText({ model, few, last: { failing }, origin }: Contradiction): string[] {
   if (!isOfOne(model, failing)) return [];
   if (origin === undefined) return few.length === 1 ? [] : ['Only at the very beginning it was.'];
@@ -110,13 +117,13 @@ function originText({ model, few, last: { failing }, origin }: Contradiction): s
     : [`What it read was from ${named(origin)} and had been replaced by then.`];
 }
 
-/** `holds 2 or 3`, `is held`. */
+/** Describes the possible states, such as `holds 2 or 3` or `is held`. */
 function holdsText(model: Model, states: readonly unknown[]): string {
   const texts = states.map((state) => model.describe(state)).join(' or ');
   return `${model.name === 'mutex' ? 'is' : 'holds'} ${texts}`;
 }
 
-/** `read 2 (c3)`. */
+/** Formats an operation with its client, such as `read 2 (c3)`. */
 export function named(operation: Operation): string {
   const who = /^\d+$/.test(operation.process) ? `process ${operation.process}` : operation.process;
   return `${operationText(operation)} (${who})`;

@@ -3,18 +3,21 @@ import type { HeldValues } from './held-values.ts';
 import { Lasting } from './lasting.ts';
 import type { Remaining } from './remaining.ts';
 
-/** Who comes much later has others to help. */
+/** The number of upcoming readers to examine. Later readers can usually be satisfied by other writers. */
 const FINDERS_MAX = 16;
 
 /**
- * For each value who is still to find it and who can still put it there. Both in the order of time, as lists from which an operation is taken
- * and to which it is given back at once.
+ * For each value, tracks the remaining operations that need it and those that can still write it. Both lists
+ * are in time order and support constant-time removal and restoration.
  */
 export class Supply {
   readonly #remaining: Remaining;
   readonly #values: HeldValues;
   readonly #lasting: Lasting;
-  /** Operations that must find a value, by their returns, and those that leave it, by their invocations. */
+  /**
+   * The operations that need each value, sorted by return. `#sources` holds those that write it, sorted by
+   * invocation.
+   */
   readonly #finders: Chains;
   readonly #sources: Chains;
 
@@ -23,7 +26,7 @@ export class Supply {
     this.#values = values;
     this.#remaining = remaining;
     this.#lasting = new Lasting(values, remaining);
-    // Whoever never returned need not find anything.
+    // An operation that never returned is optional, so it needs no value.
     const finds = values.finds.map((value, at) => (returnedAt[at] === 0 ? -1 : value));
     this.#finders = new Chains(finds, returnedAt, values.count);
     this.#sources = new Chains(values.leaves, calledAt, values.count);
@@ -34,13 +37,13 @@ export class Supply {
     this.#sources.take(operation);
   }
 
-  /** Undoes {@link take}; what was taken last must come back first. */
+  /** Undoes {@link take}. Operations must be restored in reverse order of removal. */
   giveBack(operation: number): void {
     this.#sources.giveBack(operation);
     this.#finders.giveBack(operation);
   }
 
-  /** The place of the first return that cannot be reached, whatever is done; undefined if none is known. */
+  /** Returns the position of the first return that no order can satisfy, or undefined if none is known. */
   firstLack(): number | undefined {
     const { initial, count } = this.#values;
     let first: number | undefined;
@@ -52,17 +55,17 @@ export class Supply {
   }
 
   /**
-   * Whether fewer can put the value there again than will be needed for those who have yet to find it. It does not stand there now. Several find
-   * what one has put there, if it can have lasted as long.
+   * Checks whether enough writers remain for the operations that still need a value. The value must not be
+   * the current one. One write can serve several readers if the value can have lasted that long.
    *
-   * @param findersMax so many are looked at
-   * @returns the place of the first return that cannot be reached; undefined if there is none
+   * @param findersMax The maximum number of readers to examine.
+   * @returns The position of the first return that cannot be satisfied, or undefined if there is none.
    */
   lackOf(value: number, findersMax = FINDERS_MAX): number | undefined {
     const { calledAt, returnedAt } = this.#remaining;
     let source = this.#sources.first(value);
     let finder = this.#finders.first(value);
-    /** By then the last one who is needed has put it there. */
+    /** The position by which the most recently used writer must have taken effect. */
     let since = 0;
     for (let count = 0; finder !== undefined && count < findersMax; count++) {
       const called = calledAt[finder] ?? 0;

@@ -2,22 +2,22 @@ import type { Model } from './model.ts';
 import type { Operation } from './operation.ts';
 
 const IMPOSSIBLE = -1;
-/** Room for a state, for a character that tells it from others, and for what an operation makes of it. */
+/** The estimated memory use of a state, of one character of its identity, and of one cached transition. */
 const STATE_BYTES = 200;
 const CHARACTER_BYTES = 2;
 const STEP_BYTES = 40;
 
-/** A model's states as small numbers, and what each operation makes of each, worked out once. */
+/** Numbers the states of a model and memoizes the transition for each state and operation. */
 export class Transitions<State> {
   readonly initial: number;
   readonly #model: Model<State>;
   readonly #operations: readonly Operation[];
   readonly #states: State[] = [];
   readonly #numbers = new Map<string | number | boolean | null, number>();
-  /** By state, then operation. */
+  /** The cached transitions, indexed by state and then by operation. */
   readonly #known: Map<number, number>[] = [];
 
-  /** What it remembers, about. */
+  /** The approximate memory use of the cache. */
   bytes = 0;
 
   constructor(model: Model<State>, operations: readonly Operation[]) {
@@ -57,7 +57,7 @@ export class Transitions<State> {
       this.#states.push(state);
       this.#known.push(new Map());
       this.#numbers.set(identity, number);
-      // A state takes about as much as what tells it from others.
+      // A state takes about as much memory as its identity string.
       this.bytes += STATE_BYTES + (typeof identity === 'string' ? 2 * CHARACTER_BYTES * identity.length : 0);
     }
     return number;
