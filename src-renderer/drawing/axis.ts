@@ -1,22 +1,28 @@
-/** From moments to pixels and back, for whatever the columns of a timeline stand for. Pure. */
+/** Converts between timestamps and x positions in the Timeline, for both time order and causal order. */
 import type { MessageRow, NodeId } from '../../src-main/api/index.ts';
 import type { Viewport } from './viewport.ts';
 import { timeToX, xToTime } from './viewport.ts';
 
-/** time: a pixel is so many nanoseconds; causal: a column is a step of the logical clocks (Lamport 1978). */
+/**
+ * In `time` order, x is proportional to time. In `causal` order, each column is one step of the logical
+ * clocks (Lamport 1978).
+ */
 export type Arrangement = 'time' | 'causal';
 
-/** Everything on the drawing stands where its axis says. `x` counts pixels from the plot's left edge. */
+/**
+ * The horizontal axis that positions everything in the Timeline. x is in pixels from the left edge of the
+ * plot.
+ */
 export interface TimelineAxis {
   readonly arrangement: Arrangement;
   readonly widthPx: number;
-  /** Where a moment stands on a node's lane; without a node, where it stands for what belongs to no lane. */
+  /** Returns the x position of a timestamp on a node's lane. Omit `node` for items that belong to no lane. */
   x(atNs: number, node?: NodeId): number;
-  /** The moment at a point of a node's lane, or of what belongs to no lane. */
+  /** Returns the timestamp at an x position on a node's lane, or outside the lanes if `node` is omitted. */
   timeAt(x: number, node?: NodeId): number;
-  /** Where a copy of a message was sent, on its sender's lane. */
+  /** Returns the x position on the sender's lane at which a message was sent. */
   sentX(row: MessageRow): number;
-  /** Where it ended, at `endNs`, on its receiver's lane. */
+  /** Returns the x position on the receiver's lane at which a message ended, given its end time. */
   endX(row: MessageRow, endNs: number): number;
 }
 

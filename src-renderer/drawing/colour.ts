@@ -1,11 +1,14 @@
-/** Colour arithmetic for canvas and charts: mixing tokens, and ink that can be read on them (WCAG 2 contrast). */
+/**
+ * Colour utilities for canvases and charts: parsing, mixing, and choosing readable text colours (WCAG 2
+ * contrast).
+ */
 
 export type Rgb = readonly [red: number, green: number, blue: number];
 
-/** For what is no colour. */
+/** The fallback for a colour that cannot be parsed. */
 export const GREY: Rgb = [128, 128, 128];
 
-/** `#rgb`, `#rrggbb` or `rgb(r g b)`; undefined for anything else. */
+/** Parses `#rgb`, `#rrggbb` or `rgb(r g b)`. Returns undefined for anything else. */
 export function parseColour(text: string): Rgb | undefined {
   const value = text.trim();
   const hex = /^#([0-9a-f]{3}|[0-9a-f]{6})$/i.exec(value)?.[1];
@@ -23,7 +26,7 @@ export function formatColour([red, green, blue]: Rgb): string {
   return `#${hex(red)}${hex(green)}${hex(blue)}`;
 }
 
-/** `share` of `over`, the rest of `under`. */
+/** Blends two colours. `share` is the fraction of `over`. */
 export function mix(over: Rgb, under: Rgb, share: number): Rgb {
   const part = (a: number, b: number): number => a * share + b * (1 - share);
   return [part(over[0], under[0]), part(over[1], under[1]), part(over[2], under[2])];
@@ -37,19 +40,21 @@ function luminance(colour: Rgb): number {
   return 0.2126 * linear(colour[0]) + 0.7152 * linear(colour[1]) + 0.0722 * linear(colour[2]);
 }
 
-/** From 1 (the same) to 21 (black on white). */
+/** Returns the WCAG contrast ratio, from 1 (identical) to 21 (black on white). */
 export function contrast(a: Rgb, b: Rgb): number {
   const [x, y] = [luminance(a), luminance(b)];
   return (Math.max(x, y) + 0.05) / (Math.min(x, y) + 0.05);
 }
 
 const TEXT_CONTRAST_MIN = 4.5;
-/** How far a fill may move for the sake of the first ink before another ink is tried. */
+/**
+ * How much a fill may be darkened or lightened to suit one text colour before the next text colour is tried.
+ */
 const MOVE_MAX = 0.2;
 
 /**
- * A fill as close to the wanted one as text allows: the first ink that reads (4.5:1) on the fill moved away from it by at most a
- * fifth; where none does, the pair that had to move least.
+ * Chooses a text colour from `inks` and adjusts `fill` until their contrast is 4.5:1. Returns the first pair
+ * that changes the fill by at most 20%, or else the pair that changes it least.
  */
 export function legible(fill: Rgb, inks: readonly Rgb[]): { fill: Rgb; ink: Rgb } {
   let best: { fill: Rgb; ink: Rgb; moved: number } | undefined;

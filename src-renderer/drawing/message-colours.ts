@@ -1,7 +1,7 @@
 import type { MessageMark } from '../../src-main/api/index.ts';
 import type { ColourName } from './tokens.ts';
 
-/** The colour of a message by what it is, the same wherever it is drawn. */
+/** The colour of each kind of message, shared by all views. */
 export const MARK_COLOURS: Readonly<Record<MessageMark, ColourName>> = {
   vote: 'candidate',
   'pre-vote': 'candidate',

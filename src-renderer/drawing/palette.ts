@@ -1,25 +1,28 @@
-/** The tokens as canvas and charts use them: plain colours, fonts, and fills that text can be read on. */
+/**
+ * Turns the design tokens into a palette for canvas drawing: plain colours, fonts, and fills with readable
+ * text colours.
+ */
 import { FULL_COVERAGE, RAFT_WORDS } from '../../src-main/api/index.ts';
 import type { Coverage, ProtocolWords } from '../../src-main/api/index.ts';
 import { GREY, formatColour, legible, mix, parseColour } from './colour.ts';
 import type { Rgb } from './colour.ts';
 import type { ColourName, Tokens } from './tokens.ts';
 
-/** A term's colour in its three uses. */
+/** The three variants of a term's colour. */
 export interface TermFills {
-  /** Lines and marks. */
+  /** For lines and markers. */
   readonly hue: string;
-  /** A leader's bar, a committed cell. */
+  /** For a leader's bar or a committed log entry. */
   readonly solid: { readonly fill: string; readonly ink: string };
-  /** A follower's bar, an uncommitted cell. */
+  /** For a follower's bar or an uncommitted log entry. */
   readonly tint: { readonly fill: string; readonly ink: string };
 }
 
 export interface Palette extends Record<Exclude<ColourName, 'on-term'>, string> {
   readonly onTerm: string;
-  /** How the protocol is spoken of whose run is painted: it has colours for its terms and names for its roles. */
+  /** The terminology of the run's protocol, which determines term colours and role names. */
   readonly words: ProtocolWords;
-  /** Decides whether a label shows a value, a lower bound or "unknown". */
+  /** What the trace records. Decides whether a label shows a value, a lower bound or "unknown". */
   readonly coverage: Coverage;
   term(term: number): TermFills;
   /** CSS font shorthands for `context.font`. */

@@ -1,4 +1,7 @@
-/** How the ruler reads: since the run's start, since a chosen moment, or as a clock on the wall. Pure. */
+/**
+ * The time scales of the Timeline ruler: time since the start of the run, time relative to a chosen origin,
+ * and wall-clock time.
+ */
 import { decimalsFor, formatMoment } from '../wording/time.ts';
 import type { Viewport } from './viewport.ts';
 
@@ -11,14 +14,17 @@ export const RULER_WORDS: Record<RulerMode, string> = {
   wall: 'wall clock time (UTC)',
 };
 
-/** A way to write moments. */
+/** Formats timestamps for one ruler mode. */
 export interface TimeScale {
   readonly mode: RulerMode;
-  /** The moment of the run that reads as zero; before the run's start for a clock on the wall. */
+  /**
+   * The run time that is displayed as zero. For wall-clock time it is the previous midnight, so it is usually
+   * negative.
+   */
   readonly zeroNs: number;
-  /** What the numbers are, in a word or two. */
+  /** A short label for the scale. */
   readonly name: string;
-  /** A moment of the run, with so many decimals of a second. */
+  /** Formats a timestamp to the given number of decimal places of a second. */
   write(atNs: number, decimals: number): string;
 }
 
@@ -38,7 +44,10 @@ export const RUN_SCALE: TimeScale = {
   write: formatMoment,
 };
 
-/** `+1.5 ms`, `−200 µs`, in one unit for the whole view: that of its moment furthest from the origin. */
+/**
+ * Creates a scale that shows offsets from `originNs`, such as `+1.5 ms` or `−200 µs`. The whole view uses one
+ * unit, chosen for its largest offset.
+ */
 export function relativeScale(originNs: number, view: Viewport): TimeScale {
   const furthestNs = Math.max(Math.abs(view.fromNs - originNs), Math.abs(view.toNs - originNs));
   const unit = UNITS.find(({ ns }) => furthestNs >= ns) ?? UNITS[3];
@@ -60,7 +69,10 @@ export function relativeScale(originNs: number, view: Viewport): TimeScale {
   };
 }
 
-/** `09:00:02.477` in Coordinated Universal Time, as logs of several machines are compared in. */
+/**
+ * Creates a scale that shows UTC, such as `09:00:02.477`, which is how logs from different machines are
+ * usually compared.
+ */
 export function wallScale(startedAt: string): TimeScale {
   const startedMs = Date.parse(startedAt);
   const sinceMidnightMs = Number.isNaN(startedMs) ? 0 : ((startedMs % DAY_MS) + DAY_MS) % DAY_MS;
@@ -73,7 +85,10 @@ export function wallScale(startedAt: string): TimeScale {
   };
 }
 
-/** A time of day; hours begin again after 24. Rounded once, as an integer, so that no carry is lost. */
+/**
+ * Formats a time of day, wrapping at 24 hours. Rounds once, to an integer, so that a carry reaches the
+ * seconds and minutes.
+ */
 function formatClock(sinceMidnightNs: number, decimals: number): string {
   const perSecond = 10 ** decimals;
   const ticks = Math.round(sinceMidnightNs / 10 ** (9 - decimals));
@@ -92,7 +107,10 @@ export function scaleFor(
   return RUN_SCALE;
 }
 
-/** A moment as precise as one pixel of the view (at least a millisecond, at most a nanosecond). */
+/**
+ * Formats a timestamp with the precision of one pixel, but with at least millisecond and at most nanosecond
+ * precision.
+ */
 export function writeMoment(scale: TimeScale, atNs: number, nsPerPx: number): string {
   return scale.write(atNs, Math.max(3, decimalsFor(nsPerPx)));
 }

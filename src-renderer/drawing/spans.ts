@@ -1,4 +1,4 @@
-/** Elections and faults: things with a beginning and an end that lie above the lanes. */
+/** Helpers for elections and faults, which the Timeline draws as spans above the lanes. */
 import { RAFT_WORDS } from '../../src-main/api/index.ts';
 import type { ElectionRow, FaultRow, LeaderlessRow, ProtocolWords } from '../../src-main/api/index.ts';
 import { electionTermName } from '../wording/election-times.ts';
@@ -9,15 +9,18 @@ export interface StackedFault {
   readonly row: number;
 }
 
-/** So short that it is a moment to whoever looks at seconds. */
+/** A fault shorter than this looks instantaneous on a scale of seconds. */
 const INSTANT_NS_MAX = 50e6;
 
-/** It happened, it did not last: a clock that was stepped. */
+/** Returns true if a fault has no visible duration: a clock step, or any very short fault. */
 export function isInstant({ type, fromNs, toNs }: FaultRow): boolean {
   return type === 'clock-step' || (toNs !== null && toNs - fromNs < INSTANT_NS_MAX);
 }
 
-/** Gives each span the first row in which it overlaps nothing earlier. Spans come in order of their beginning. */
+/**
+ * Assigns each span to the first row in which it overlaps no earlier span. Returns the spans ordered by start
+ * time.
+ */
 export function stackSpans<T>(
   items: readonly T[],
   fromOf: (item: T) => number,
@@ -34,22 +37,25 @@ export function stackSpans<T>(
     });
 }
 
-/** An election is selected by its number or, when stepped to, by the event in which its leader took office. */
+/**
+ * Finds an election by its number, or by the id of the event in which its winner became leader (as selected
+ * by stepping).
+ */
 export function findElection(elections: readonly ElectionRow[], id: string): ElectionRow | undefined {
   return elections.find((row) => String(row.number) === id || row.event === id);
 }
 
-/** A fault is selected by its id or, when stepped to, by the event in which it began. */
+/** Finds a fault by its id, or by the id of the event that started it (as selected by stepping). */
 export function findFault(faults: readonly FaultRow[], id: string): FaultRow | undefined {
   return faults.find((row) => row.id === id || row.event === id);
 }
 
-/** Where its leaderless time ends. */
+/** Returns the time at which an election's leaderless period ends. */
 export function electionEndNs({ firstCommitMs, firstCommitNs, electedNs }: ElectionRow): number {
   return firstCommitMs === null ? electedNs : (firstCommitNs ?? electedNs);
 }
 
-/** A leader without a quorum that came back to it: no election has to be told beside it. */
+/** Returns true if a leaderless period ended without an election, because the leader regained its quorum. */
 export function isInterruption({ election, toNs }: LeaderlessRow): boolean {
   return election === null && toNs !== null;
 }

@@ -1,8 +1,8 @@
-/** Widths of words, remembered: the same few labels are measured in every frame. */
+/** Caches text widths, because the same few labels are measured in every frame. */
 const KEPT_MAX = 4_000;
 const widths = new Map<string, number>();
 
-/** The width of a text in a font, which the context is left with; pixels of the drawing. */
+/** Returns the width of `text` in drawing pixels. As a side effect, sets the context's font to `font`. */
 export function textWidth(context: CanvasRenderingContext2D, font: string, text: string): number {
   context.font = font;
   const key = `${font}|${text}`;
@@ -14,7 +14,10 @@ export function textWidth(context: CanvasRenderingContext2D, font: string, text:
   return width;
 }
 
-/** Faces that have just been loaded have other widths than those that stood in for them. */
+/**
+ * Clears the cache. Call it after fonts have loaded, because their widths differ from those of the fallback
+ * fonts.
+ */
 export function forgetTextWidths(): void {
   widths.clear();
 }

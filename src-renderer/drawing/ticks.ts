@@ -1,4 +1,4 @@
-/** The ruler: which moments get a line and a label, from nanoseconds to days. */
+/** Chooses the ticks and labels of a time axis, at scales from nanoseconds to days. */
 import { decimalsFor } from '../wording/time.ts';
 import type { TimeScale } from './ruler.ts';
 import { RUN_SCALE } from './ruler.ts';
@@ -11,18 +11,20 @@ export interface Tick {
 }
 
 const SECOND = 1_000_000_000;
-/** Round stretches of time: 1, 2 and 5 of each decade up to a second, then what clocks have. */
+/**
+ * Round tick intervals: 1, 2 and 5 times each power of ten up to a second, then the usual clock intervals.
+ */
 export const STEPS_NS: readonly number[] = [
   ...[1, 10, 100, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8].flatMap((decade) => [decade, 2 * decade, 5 * decade]),
   ...[1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1_800, 3_600, 7_200, 14_400, 43_200, 86_400].map(
     (seconds) => seconds * SECOND,
   ),
 ];
-/** A digit of the ruler's monospaced 12 px face, and the least room between two labels. */
+/** The width of a digit in the ruler's 12 px monospaced font, and the minimum gap between two labels. */
 const CHARACTER_PX = 7.3;
 const LABEL_GAP_PX = 22;
 
-/** The finest round step whose labels do not touch. */
+/** Returns the smallest round tick interval at which the labels do not overlap. */
 export function chooseStep(view: Viewport, widthPx: number, scale: TimeScale = RUN_SCALE): number {
   const pxPerNs = widthPx / spanOf(view);
   for (const step of STEPS_NS) {
@@ -36,7 +38,10 @@ export function chooseStep(view: Viewport, widthPx: number, scale: TimeScale = R
   return Math.ceil(spanOf(view) / (86_400 * SECOND)) * 86_400 * SECOND;
 }
 
-/** Moments within the view that read round on the scale, in order, from the run's first on. */
+/**
+ * Returns the ticks within the view, in order, at times that are round on `scale`. There are none before the
+ * start of the run.
+ */
 export function chooseTicks(view: Viewport, widthPx: number, scale: TimeScale = RUN_SCALE): Tick[] {
   if (widthPx <= 0) return [];
   const step = chooseStep(view, widthPx, scale);
@@ -51,7 +56,10 @@ export function chooseTicks(view: Viewport, widthPx: number, scale: TimeScale = 
 
 const BUCKETS_MAX = 2_000;
 
-/** Buckets of a round width (1, 2 or 5 of a decade, at least `leastNs`) over a window, so that they keep still while the view moves. */
+/**
+ * Covers a time range with aligned buckets of a round width (at least `leastNs`), so that bucket edges stay
+ * fixed while the view moves.
+ */
 export function roundBuckets(
   window: Viewport,
   leastNs: number,

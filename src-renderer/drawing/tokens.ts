@@ -1,4 +1,4 @@
-/** The colours of the window, as its style sheets have them (styles/tokens.css). */
+/** The names of the colour tokens that are defined in `styles/tokens.css`. */
 
 const COLOURS = [
   's0',
@@ -25,18 +25,21 @@ export type ColourName = (typeof COLOURS)[number];
 
 export const TERM_HUES = 6;
 
-/** The resolved colours, for canvas and charts. */
+/** The resolved design tokens, for canvases and charts. */
 export interface Tokens {
   colour: Record<ColourName, string>;
-  /** Hue of a term; terms repeat after six. */
+  /** Returns the colour of a term. The colours repeat every six terms. */
   term(term: number): string;
-  /** Colour of a curve, from 1. Curves share the hues of the terms: the colours of roles and of faults stand for these alone. */
+  /**
+   * Returns the colour of a chart series, numbered from 1. Series reuse the term colours, because the role
+   * and fault colours are reserved.
+   */
   curve(number: number): string;
-  /** Pixels of one rem: 16, or 24 under the projector density. */
+  /** Pixels per rem: 16, or 24 at projector density. */
   rem: number;
 }
 
-/** As the document has them now. */
+/** Reads the current design tokens from the document's computed style. */
 export function readTokens(): Tokens {
   const style = getComputedStyle(document.documentElement);
   const read = (name: string): string => style.getPropertyValue(`--${name}`).trim();
@@ -52,7 +55,10 @@ export function readTokens(): Tokens {
   };
 }
 
-/** The colours of a theme whatever the window's, for what leaves the window; read at once, so that nothing is painted in them. */
+/**
+ * Reads the tokens of the given theme, for exports. The theme is switched and restored synchronously, so the
+ * page never paints in it.
+ */
 export function tokensOf(theme: 'dark' | 'light'): Tokens {
   const root = document.documentElement;
   const before = root.dataset['theme'];
@@ -65,14 +71,14 @@ export function tokensOf(theme: 'dark' | 'light'): Tokens {
   }
 }
 
-/** For figures in papers: black on white, whatever the window's theme and density. */
+/** Returns the tokens for printed figures: black on white, regardless of the current theme and density. */
 export function tokensOnPaper(): Tokens {
   const tokens = tokensOf('light');
   const { colour } = tokens;
   return { ...tokens, colour: { ...colour, s0: '#ffffff', s1: '#ffffff', t2: colour.t1, t3: colour.t1 } };
 }
 
-/** The hue of a term as CSS. */
+/** Returns the colour of a term as a CSS `var()` expression. */
 export function termVariable(term: number): string {
   return term < 1 ? 'var(--t3)' : `var(--term-${((term - 1) % TERM_HUES) + 1})`;
 }

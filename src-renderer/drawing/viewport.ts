@@ -1,19 +1,22 @@
 /**
- * The stretch of the run that a timeline shows, and the arithmetic between time and pixels. Pure: everything that moves the
- * view (wheel, drag, keys, following the live edge) is a function from a viewport to a viewport.
+ * The visible time range of a timeline, and conversions between time and pixels. Every way of moving the view
+ * (wheel, drag, keys, following a live run) is a pure function from one viewport to the next.
  */
 
-/** Half-open, in nanoseconds since the run's start; fractions are allowed between a zoom and the next query. */
+/**
+ * A half-open time range in nanoseconds since the start of the run. The bounds may be fractional after
+ * zooming.
+ */
 export interface Viewport {
   readonly fromNs: number;
   readonly toNs: number;
 }
 
-/** The closest look: one microsecond across the whole width. */
+/** The maximum zoom: one microsecond across the whole width. */
 export const SPAN_NS_MIN = 1_000;
-/** How far past the end of the recording the view may go, as a share of its own width. */
+/** How far the view may extend past the end of the recording, as a fraction of its width. */
 const PAST_END = 0.1;
-/** A run that has recorded next to nothing still gets a ruler. */
+/** The minimum length shown for a run, so that an almost empty run still gets a ruler. */
 const RUN_NS_MIN = 1_000_000;
 
 export function spanOf(view: Viewport): number {
@@ -28,24 +31,24 @@ export function xToTime(view: Viewport, widthPx: number, x: number): number {
   return view.fromNs + (x / widthPx) * spanOf(view);
 }
 
-/** The whole run, with a little room behind its end. */
+/** Returns a viewport that shows the whole run, with a small margin after its end. */
 export function fitRun(endNs: number): Viewport {
   return { fromNs: 0, toNs: Math.max(endNs * 1.02, RUN_NS_MIN) };
 }
 
-/** The nearest viewport of (as far as possible) the same width that lies within the run. */
+/** Moves a viewport so that it lies within the run, keeping its width if possible. */
 export function clampViewport(view: Viewport, endNs: number): Viewport {
   const whole = fitRun(endNs);
   const span = Math.min(Math.max(spanOf(view), SPAN_NS_MIN), spanOf(whole));
   const center = (view.fromNs + view.toNs) / 2;
   const edge = Math.max(whole.toNs, endNs + span * PAST_END);
-  // A view that is narrower or wider than allowed keeps its middle; one that hangs over an end slides back.
+  // If the width had to change, keep the centre. If the view extends past an end, slide it back.
   const wanted = span === spanOf(view) ? view.fromNs : center - span / 2;
   const fromNs = Math.min(Math.max(wanted, 0), Math.max(0, edge - span));
   return { fromNs, toNs: fromNs + span };
 }
 
-/** Shows `factor` times as much (below 1: zooms in) while the moment `atNs` keeps its place on the screen. */
+/** Scales the visible range by `factor` (below 1 zooms in), keeping `atNs` at the same position on screen. */
 export function zoomAt(view: Viewport, atNs: number, factor: number, endNs: number): Viewport {
   const spanMax = spanOf(fitRun(endNs));
   const span = Math.min(Math.max(spanOf(view) * factor, SPAN_NS_MIN), spanMax);
@@ -58,15 +61,15 @@ export function panBy(view: Viewport, deltaNs: number, endNs: number): Viewport 
   return clampViewport({ fromNs: view.fromNs + deltaNs, toNs: view.toNs + deltaNs }, endNs);
 }
 
-/** A viewport around a stretch of time, with `margin` of its length on either side. */
+/** Returns a viewport around a time range, with `margin` times its length added on each side. */
 export function frame(fromNs: number, toNs: number, margin: number, endNs: number): Viewport {
   const room = Math.max((toNs - fromNs) * margin, SPAN_NS_MIN / 2);
   return clampViewport({ fromNs: fromNs - room, toNs: toNs + room }, endNs);
 }
 
 /**
- * The viewport unchanged while the moment is comfortably inside it; else moved so that the moment stands at a third (moving forward)
- * or at two thirds (moving backward).
+ * Returns the viewport unchanged if `atNs` is well inside it. Otherwise scrolls so that `atNs` is one third
+ * of the way across, or two thirds when moving backwards.
  */
 export function keepInView(view: Viewport, atNs: number, forward: boolean, endNs: number): Viewport {
   const share = (atNs - view.fromNs) / spanOf(view);
@@ -75,12 +78,13 @@ export function keepInView(view: Viewport, atNs: number, forward: boolean, endNs
   return clampViewport({ fromNs, toNs: fromNs + spanOf(view) }, endNs);
 }
 
-/** How far across the view a playing cursor comes before the view moves along with it. */
+/** How far across the view the cursor travels during playback before the view starts to scroll. */
 const GLIDE_SHARE = 0.7;
 
 /**
- * The viewport after a playing cursor has gone from `beforeNs` to `atNs`: it moves along once the cursor has come so far across, and by no more than the
- * cursor does, so that a view that was moved meanwhile stays as it was put.
+ * Scrolls the viewport during playback, after the cursor has moved from `beforeNs` to `atNs`. Scrolling
+ * starts once the cursor passes `GLIDE_SHARE`, and never exceeds the cursor's own movement, so the view does
+ * not jump back after the user has panned.
  */
 export function glide(view: Viewport, beforeNs: number, atNs: number, endNs: number): Viewport {
   const forward = atNs >= beforeNs;
@@ -91,7 +95,7 @@ export function glide(view: Viewport, beforeNs: number, atNs: number, endNs: num
   return stepNs === 0 ? view : panBy(view, stepNs, endNs);
 }
 
-/** The same width, ending at the live edge with a little room. */
+/** Scrolls the viewport to the live position `edgeNs`, keeping its width and leaving a small margin. */
 export function followEdge(view: Viewport, edgeNs: number): Viewport {
   const span = Math.min(spanOf(view), Math.max(edgeNs * 1.02, RUN_NS_MIN));
   const toNs = Math.max(edgeNs + span * 0.02, span);

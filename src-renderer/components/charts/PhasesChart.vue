@@ -6,19 +6,22 @@ import { formatMs } from '../../wording/time.ts';
 import { tooltipLook, useChartLook } from './chart-look.ts';
 import { useChart } from './chart.ts';
 
-/** Every election as a bar: how long detection, campaign and first commit took. Pressing one leads to it. */
+/**
+ * One election in a stacked bar chart of the detection, campaign and first commit phases. Clicking a bar goes
+ * to that election.
+ */
 export interface PhaseBar {
-  /** Below the bar. */
+  /** The axis label below the bar. */
   readonly name: string;
   readonly title: string;
-  /** How the parts add up, and whatever else is to be said. */
+  /** The tooltip text that explains how the phases add up, with any caveats. */
   readonly sum: string;
   readonly detectionMs: number;
   readonly campaignMs: number;
   readonly firstCommitMs: number | null;
 }
 const props = defineProps<{ bars: readonly PhaseBar[] }>();
-/** The bar's place in the list. */
+/** `at` is the index of the clicked bar. */
 const emit = defineEmits<{ choose: [at: number] }>();
 
 const run = useRunStore();

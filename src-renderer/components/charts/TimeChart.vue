@@ -13,24 +13,27 @@ import { isIsolated } from './operation-series.ts';
 import type { TimePoint } from './operation-series.ts';
 import { decadesAround } from './series.ts';
 
-/** Lines over the run's time, with faults and elections behind them and the shared cursor before them. Pressing seeks. */
+/**
+ * A time-series chart of a run, with faults and elections in the background and the shared cursor on top.
+ * Clicking moves the cursor.
+ */
 const props = defineProps<{
   label: string;
   lines: readonly { name: string; colour: string; points: readonly TimePoint[] }[];
   marks: ChartMarks;
   logarithmic?: boolean;
   format: (value: number) => string;
-  /** What the lines are about, with its unit. */
+  /** The title of the y axis, including the unit. */
   quantity: string;
 }>();
 
 const cursor = useCursorStore();
 const look = useChartLook();
 const canvas = ref<HTMLCanvasElement | null>(null);
-/** Where the plot lies in the canvas, known after each layout. */
+/** The position of the plot area within the canvas, updated after each layout. */
 const plot = shallowRef({ left: 0, width: 0, top: 0, height: 0, toNs: 1 });
 const AXIS_PX = 56;
-/** On a logarithmic axis each decade is labelled; where there is only one, also its 2 and 5. */
+/** A logarithmic axis labels each power of ten. If it spans only one decade, it also labels 2 and 5. */
 const LABELLED = new Set([1, 2, 5]);
 
 function configuration(): ChartConfiguration<'line'> {
@@ -48,7 +51,7 @@ function configuration(): ChartConfiguration<'line'> {
       {
         id: 'plot-place',
         afterLayout: ({ chartArea, scales, canvas: drawnOn }) => {
-          // It may be a copy that is drawn to be saved.
+          // Ignore the offscreen copies that are drawn for export.
           if (drawnOn !== canvas.value) return;
           const { left, right, top, bottom } = chartArea;
           const toNs = (scales['x']?.max ?? 0) * 1e9;
@@ -69,7 +72,7 @@ function configuration(): ChartConfiguration<'line'> {
         cursor.pause();
         cursor.seek((Math.min(Math.max(event.x - left, 0), width) / width) * toNs);
       },
-      // Faults are named above the plot.
+      // The top padding leaves room for the fault labels.
       layout: { padding: { right: 8 * scale, top: 18 * scale } },
       scales: {
         x: {

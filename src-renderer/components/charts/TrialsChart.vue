@@ -9,11 +9,14 @@ import { useChart } from './chart.ts';
 import { logarithmicEnds } from './curves.ts';
 import { logarithmicTicks } from './logarithmic.ts';
 
-/** Every trial as a dot, by its number and its value. Dragging over them selects those inside; pressing one chooses it. */
+/**
+ * One trial in a scatter plot of values by trial number. Dragging selects the trials in a rectangle, and
+ * clicking opens one.
+ */
 export interface TrialDot {
   readonly trial: number;
   readonly value: number;
-  /** Given up: its value is at least this. */
+  /** True if the trial timed out, so that `value` is only a lower bound. */
   readonly open: boolean;
 }
 const props = defineProps<{
@@ -28,9 +31,9 @@ const emit = defineEmits<{ brush: [brush: Brush | null]; choose: [trial: number]
 const look = useChartLook();
 const canvas = ref<HTMLCanvasElement | null>(null);
 const plot = shallowRef<PlotPlace | null>(null);
-/** While the pointer is down: where it went down and where it is. */
+/** The start and current position of the pointer during a drag. */
 const drag = shallowRef<{ from: readonly [number, number]; to: readonly [number, number] } | null>(null);
-/** Less than this is a press. */
+/** A shorter pointer movement counts as a click. */
 const DRAG_PX_MIN = 5;
 
 function configuration(): ChartConfiguration<'scatter'> {
@@ -104,7 +107,7 @@ function update(chart: Chart<'scatter'>): void {
   const hues = dots.map((dot) => (isIn(dot) ? props.colour : colour.down));
   chart.data.datasets = [
     {
-      // What is 0 has no place on a logarithmic axis, and stands at its end.
+      // A logarithmic axis cannot show 0, so clamp values to its minimum.
       data: dots.map(({ trial, value }) => ({ x: trial, y: Math.max(value, ends.min) })),
       pointStyle: dots.map(({ open }) => (open ? 'triangle' : 'circle')),
       pointRadius: (dots.length > 400 ? 1.75 : 2.5) * scale,

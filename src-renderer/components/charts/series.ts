@@ -1,11 +1,11 @@
-/** Summary numbers and axis ranges for the charts of a run. Pure. */
+/** Summary statistics and axis ranges for the charts of a run. */
 import { ascending, quantile } from '../../../src-main/api/index.ts';
 import type { ElectionRow, LeaderlessRow } from '../../../src-main/api/index.ts';
 import { leaderlessTimes } from './subjects.ts';
 
 export interface LatencyFigures {
   readonly elections: number;
-  /** The median of all stretches that are over, with or without an election. */
+  /** The median length of all leaderless periods that have ended, with or without an election. */
   readonly medianLeaderlessMs: number | null;
   readonly downtimeMaxMs: number | null;
   readonly splitVotes: number;
@@ -24,12 +24,12 @@ export function electionFigures(
   };
 }
 
-/** The one that experiments tell, too. */
+/** Returns the median, by the same definition as experiments use, or null if there are no values. */
 export function median(values: readonly number[]): number | null {
   return values.length === 0 ? null : quantile(ascending(values), 0.5);
 }
 
-/** The ends of a logarithmic axis in whole decades around the values. */
+/** Returns a logarithmic axis range that contains the values and ends at powers of ten. */
 export function decadesAround(values: readonly (number | null)[]): { min: number; max: number } {
   let low = Infinity;
   let high = 0;

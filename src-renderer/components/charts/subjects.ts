@@ -1,4 +1,4 @@
-/** What the distribution of a run can be of. Pure. */
+/** The metrics of a run that the distribution chart can show. */
 import type { ElectionRow, LeaderlessRow, ProtocolWords } from '../../../src-main/api/index.ts';
 import { capital } from '../../wording/figures.ts';
 
@@ -12,21 +12,26 @@ export const SUBJECTS = [
   { value: 'downtime', label: 'Clients waited' },
 ] as const;
 export type Subject = (typeof SUBJECTS)[number]['value'];
-/** Subjects that only an election has. */
+/** The metrics that are measured per election. */
 export type ElectionPart = Exclude<Subject, 'operation' | 'leaderless'>;
 
-/** The name that a run of this protocol gives it. */
+/** Returns the label of a metric in the protocol's terminology. */
 export function subjectLabel(subject: Subject, { firstCommit }: Pick<ProtocolWords, 'firstCommit'>): string {
   if (subject === 'firstCommit') return capital(firstCommit);
   return SUBJECTS.find(({ value }) => value === subject)?.label ?? subject;
 }
 
-/** How long the stretches lasted that are over, with or without an election. */
+/**
+ * Returns the length in milliseconds of each leaderless period that has ended, with or without an election.
+ */
 export function leaderlessTimes(stretches: readonly LeaderlessRow[]): number[] {
   return stretches.flatMap(({ fromNs, toNs }) => (toNs === null ? [] : [(toNs - fromNs) / 1e6]));
 }
 
-/** A part of an election that replaced a leader; the first of a run replaces nobody, and its detection is the nodes' start. */
+/**
+ * Returns one metric of an election that replaced a leader. Returns null for the first election of a run,
+ * whose detection time is only the nodes' startup.
+ */
 export function partOf(row: ElectionRow, subject: ElectionPart): number | null {
   if (row.previousLeader === null) return null;
   if (subject === 'election') return row.detectionMs + row.campaignMs;

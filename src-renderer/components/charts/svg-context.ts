@@ -1,10 +1,10 @@
 /**
- * A canvas that writes down what is drawn on it, as SVG: so one and the same chart is a picture on the screen and a drawing that prints. It
- * knows what charts use of `CanvasRenderingContext2D`, not more.
+ * A stand-in for `CanvasRenderingContext2D` that records drawing calls as SVG, so that the same chart code
+ * can draw on screen and export a vector image. It implements only what the charts use.
  */
 import { escaped } from '../../wording/escape-markup.ts';
 
-/** a, b, c, d, e, f as the canvas has them. */
+/** A 2D transform (a, b, c, d, e, f), as in the canvas API. */
 type Matrix = readonly [number, number, number, number, number, number];
 
 interface Pen {
@@ -39,7 +39,10 @@ const FIRST: Pen = {
   clip: null,
 };
 const ANCHORS: Readonly<Record<string, string>> = { center: 'middle', right: 'end', end: 'end' };
-/** How far below its place a text's line lies, in parts of its size. */
+/**
+ * The offset from a text's y position to its SVG baseline for each `textBaseline`, as a fraction of the font
+ * size.
+ */
 const BASELINES: Readonly<Record<string, number>> = { top: 0.8, hanging: 0.8, middle: 0.35, bottom: -0.2 };
 
 export class SvgContext {
@@ -63,13 +66,13 @@ export class SvgContext {
   #clips = 0;
   #path = '';
 
-  /** `measure` tells how wide a text is in a CSS font. */
+  /** `measure` returns the width of a text in a CSS font. */
   constructor(width: number, height: number, measure: (text: string, font: string) => number) {
     this.canvas = { width, height, getContext: () => this };
     this.#measure = measure;
   }
 
-  /** All that was drawn, without the element around it. */
+  /** The SVG markup drawn so far, without the enclosing `<svg>` element. */
   get markup(): string {
     return this.#parts.join('\n');
   }
@@ -135,7 +138,7 @@ export class SvgContext {
     const [right, bottom] = [x + width, y + height];
     this.#path += `M${this.#place(x, y)}L${this.#place(right, y)}L${this.#place(right, bottom)}L${this.#place(x, bottom)}Z`;
   }
-  /** In two halves, because one arc cannot be a whole circle. */
+  /** Draws the arc in two halves, because a single SVG arc cannot form a full circle. */
   arc(x: number, y: number, radius: number, from: number, to: number): void {
     const at = (angle: number): string =>
       this.#place(x + radius * Math.cos(angle), y + radius * Math.sin(angle));
@@ -177,7 +180,7 @@ export class SvgContext {
     this.stroke();
     this.#path = path;
   }
-  /** Everything is cleared before it is drawn, and here nothing was drawn before. */
+  /** Does nothing: charts call it only before drawing, when the SVG is still empty. */
   clearRect(): void {
     return;
   }
@@ -185,7 +188,7 @@ export class SvgContext {
   measureText(text: string): { width: number } {
     return { width: this.#measure(text, this.font) };
   }
-  /** Like a canvas, it also takes numbers: Chart.js passes tick labels as they are. */
+  /** Accepts numbers too, as a real canvas does, because Chart.js passes numeric tick labels unconverted. */
   fillText(text: string | number, x: number, y: number): void {
     if (text === '') return;
     const size = Number(/([\d.]+)px/.exec(this.font)?.[1] ?? 10);
@@ -216,7 +219,7 @@ export class SvgContext {
   }
 }
 
-/** A number as short as a hundredth of a pixel allows. */
+/** Formats a coordinate with at most two decimals. */
 function short(value: number): string {
   return String(Math.round(value * 100) / 100);
 }

@@ -4,7 +4,7 @@ import ModalDialog from '../../components/ModalDialog.vue';
 import { formatMoment } from '../../wording/time.ts';
 import { useBookmarksStore } from './bookmarks-store.ts';
 
-/** Title and note of a bookmark, before it is written to the trace. */
+/** The dialog for entering or editing the title and note of a bookmark. */
 const bookmarks = useBookmarksStore();
 const draft = computed(() => bookmarks.draft);
 

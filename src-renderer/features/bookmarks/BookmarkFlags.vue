@@ -5,11 +5,14 @@ import type { Viewport } from '../../drawing/viewport.ts';
 import { formatMoment } from '../../wording/time.ts';
 import { useBookmarksStore } from './bookmarks-store.ts';
 
-/** The bookmarks within a stretch of time, as flags over its drawing; pressing one goes there. */
+/** Draws the bookmarks in a time range as flags above a drawing. Clicking a flag goes to its bookmark. */
 const props = defineProps<{
-  /** Asked and not given, so that a view that moves with every frame concerns only the flags in it. */
+  /**
+   * Returns the visible range. It is a getter so that a view that moves every frame does not re-render this
+   * component unless there are bookmarks.
+   */
   stretch: () => Viewport;
-  /** CSS pixels from the frame's left edge, and how wide the stretch is drawn. */
+  /** The left offset, width and top offset of the drawn range, in CSS pixels. */
   leftPx: number;
   widthPx: number;
   topPx: number;
@@ -24,7 +27,7 @@ const flags = computed(() => {
     .filter(({ atNs }) => atNs >= fromNs && atNs <= toNs)
     .map((bookmark) => ({
       bookmark,
-      // Whole also at both ends.
+      // Clamped, so that a flag at either end is fully visible.
       px:
         props.leftPx +
         Math.min(Math.max(((bookmark.atNs - fromNs) / span) * props.widthPx, 7), props.widthPx - 7),

@@ -8,7 +8,7 @@ import { useCursorStore } from '../../stores/cursor.ts';
 import { formatMoment } from '../../wording/time.ts';
 import { useBookmarksStore } from './bookmarks-store.ts';
 
-/** Every bookmark of the trace: where it is, what was noted, and how to change it. */
+/** Lists the bookmarks of the trace with their times and notes, and buttons to edit or remove them. */
 const bookmarks = useBookmarksStore();
 const cursor = useCursorStore();
 const addKey = computed(() => commandKey('bookmark.add'));

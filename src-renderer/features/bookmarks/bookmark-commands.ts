@@ -2,7 +2,7 @@ import type { CommandDefinition } from '../../commands/registry.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useBookmarksStore } from './bookmarks-store.ts';
 
-/** Marking moments of the open run, and going from one to the next. */
+/** Returns the commands that add bookmarks to the open run and navigate between them. */
 export function bookmarkCommands(): CommandDefinition[] {
   const run = useRunStore();
   const bookmarks = useBookmarksStore();

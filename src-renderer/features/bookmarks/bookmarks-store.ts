@@ -11,16 +11,16 @@ import { useTried } from '../../stores/tried.ts';
 import { sentenceOf } from '../../wording/figures.ts';
 import { formatMoment } from '../../wording/time.ts';
 
-/** A bookmark on its way into the trace: a new one, or one that is being edited. */
+/** A new or edited bookmark that has not been saved to the trace yet. */
 export interface Draft {
-  /** null: it is new. */
+  /** The id of the bookmark being edited, or null for a new one. */
   id: string | null;
   atNs: Nanoseconds;
   title: string;
   note: string;
 }
 
-/** The moments that somebody marked, as they stand in the trace file of the open run. */
+/** The bookmarks of the open run, which are stored in its trace file. */
 export const useBookmarksStore = defineStore('bookmarks', () => {
   const bridge = useBridge();
   const run = useRunStore();
@@ -30,7 +30,7 @@ export const useBookmarksStore = defineStore('bookmarks', () => {
   const announcer = useAnnouncer();
   const bookmarks = shallowRef<BookmarkRow[]>([]);
   const draft = ref<Draft | null>(null);
-  /** Its error also says why the bookmarks cannot be read. */
+  /** `error` also reports a failure to load the bookmarks. */
   const { error, attempt } = useTried();
   const busy = ref(false);
 
@@ -45,7 +45,7 @@ export const useBookmarksStore = defineStore('bookmarks', () => {
     }
   }
 
-  /** Begins a bookmark at the cursor. */
+  /** Starts a new bookmark at the cursor. */
   function begin(): void {
     cursor.pause();
     error.value = null;
@@ -59,7 +59,7 @@ export const useBookmarksStore = defineStore('bookmarks', () => {
     draft.value = null;
   }
 
-  /** Writes the draft to the trace; it stays open with the reason where that fails. */
+  /** Saves the draft to the trace. If that fails, the dialog stays open and shows the error. */
   async function save(): Promise<void> {
     const runId = run.runId;
     const given = draft.value;
@@ -104,7 +104,7 @@ export const useBookmarksStore = defineStore('bookmarks', () => {
     return done;
   }
 
-  /** To its moment, what was selected then, and the stretch that was shown. */
+  /** Goes to a bookmark, restoring the cursor, the selected event and the visible time range. */
   function goTo(bookmark: BookmarkRow): void {
     cursor.pause();
     if (bookmark.fromNs !== null && bookmark.toNs !== null && bookmark.toNs > bookmark.fromNs)
@@ -114,7 +114,10 @@ export const useBookmarksStore = defineStore('bookmarks', () => {
     announcer.announce(`${formatMoment(bookmark.atNs, 6)}: ${bookmark.title}`);
   }
 
-  /** A message is explained as one, not as its sending. */
+  /**
+   * Selects an event. For a `send` event it selects the message instead, so that the inspector explains the
+   * message.
+   */
   async function selectEvent(id: string): Promise<void> {
     const runId = run.runId;
     const detail = await run.query('event', { id }).catch(() => null);

@@ -6,7 +6,10 @@ import { useSelectionStore } from '../../stores/selection.ts';
 import { contendersIn } from '../../wording/ballots.ts';
 import { listed } from '../../wording/figures.ts';
 
-/** Where nobody leads: who contends for which slot at the cursor, and whose ballot is the highest there. */
+/**
+ * In basic Paxos, shows which proposers are competing for a slot at the cursor, and which ballot is the
+ * highest.
+ */
 const run = useRunStore();
 const displayed = useDisplayedStore();
 const selection = useSelectionStore();

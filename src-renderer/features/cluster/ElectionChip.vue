@@ -10,7 +10,10 @@ import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { electionSum } from '../../wording/election-times.ts';
 
-/** The newest election at the cursor, and the way into it; or that no leader can commit, or could not for a while. */
+/**
+ * Summarizes the latest election at the cursor, with a button to replay it. If the leader could not commit
+ * for a while, shows that instead.
+ */
 const history = useHistoryStore();
 const run = useRunStore();
 const cursor = useCursorStore();
@@ -25,7 +28,7 @@ const sentence = computed(() =>
   election.value ? electionBanner(election.value, displayed.atNs, run.coverage) : '',
 );
 
-/** A leader whose messages are held commits once somebody delivers them. */
+/** Explains that the leader can commit again once the user delivers the held messages. */
 const whileHeld = computed(() =>
   (history.interruption?.toNs ?? Infinity) > displayed.atNs &&
   displayed.state?.faults.some(({ type }) => type === 'hold')

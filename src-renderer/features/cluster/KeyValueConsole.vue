@@ -7,7 +7,7 @@ import { useViewStore } from '../../stores/view.ts';
 import { useFollowingStore } from '../following/following-store.ts';
 import { useConsoleStore } from './console-store.ts';
 
-/** Reads and writes through the cluster, like every other client. */
+/** A console that reads and writes keys through the cluster, like any other client. */
 const store = useConsoleStore();
 const control = useControlStore();
 const following = useFollowingStore();
@@ -20,7 +20,7 @@ const reason = computed(() => (control.ready === true ? null : control.ready));
 
 const HINT = 'put lamp on · put lamp off --to n2 · get lamp · help · Esc leaves';
 
-/** How reads are made, and what each way promises. */
+/** The read modes and the guarantee that each one gives. */
 const READS: { value: ReadHow | 'default'; word: string; promise: string }[] = [
   { value: 'default', word: 'as configured', promise: 'As the options of this cluster say.' },
   {
@@ -44,7 +44,7 @@ const READS: { value: ReadHow | 'default'; word: string; promise: string }[] = [
     promise: 'From the state of the node that is asked, the selected one if there is one, however old it is.',
   },
 ];
-/** Nobody leads who could confirm a read. */
+/** ReadIndex and lease reads need a leader, so basic Paxos does not offer them. */
 const reads = computed(() =>
   run.words.isLed ? READS : READS.filter(({ value }) => value !== 'read-index' && value !== 'lease'),
 );
@@ -78,7 +78,7 @@ function enter(): void {
   void store.enter(line);
 }
 
-/** ↑ and ↓ go through what was typed before. */
+/** Moves through the input history, for the ↑ and ↓ keys. */
 function recall(by: -1 | 1): void {
   const count = store.typed.length;
   if (count === 0) return;

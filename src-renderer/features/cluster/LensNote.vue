@@ -4,7 +4,7 @@ import { useCursorStore } from '../../stores/cursor.ts';
 import { rateLabel, rateWords } from '../../stores/playback.ts';
 import { useRunStore } from '../../stores/run.ts';
 
-/** How the picture relates to what happened. */
+/** Shows whether playback is paused or slowed down. Hidden while the view follows a live run. */
 const run = useRunStore();
 const cursor = useCursorStore();
 const words = computed(() => {

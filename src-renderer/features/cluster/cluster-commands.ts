@@ -12,7 +12,9 @@ import { WORKLOADS } from './workloads.ts';
 const ALIVE = new Set(['starting', 'running', 'paused']);
 const DOWN = new Set(['killed', 'stopped', 'failed']);
 
-/** What people do to a cluster: they act on the selected node, or on all of it. */
+/**
+ * Returns the commands that control a running cluster. They act on the selected node or on the whole cluster.
+ */
 export function clusterCommands(): CommandDefinition[] {
   const run = useRunStore();
   const state = useClusterState();
@@ -33,7 +35,7 @@ export function clusterCommands(): CommandDefinition[] {
     };
   });
 
-  /** Where nobody leads there is no such command. */
+  /** Hides a command in basic Paxos, which has no leader. */
   const ofLeaders = (command: CommandDefinition): CommandDefinition => ({
     ...command,
     when: () => run.words.isLed && (command.when?.() ?? true),

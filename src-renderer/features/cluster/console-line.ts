@@ -17,7 +17,10 @@ export const USAGE = [
   'clear',
 ] as const;
 
-/** A line of the key-value console. A word in double quotes may hold spaces; any other quotation mark is a character like others. `nodes` are those that it may name. */
+/**
+ * Parses a line of the key-value console. A word in double quotes may contain spaces; quotation marks
+ * anywhere else are ordinary characters. `nodes` lists the valid node names.
+ */
 export function parseLine(line: string, nodes: readonly NodeId[]): ParsedLine {
   const words = splitWords(line);
   if (words === null) return { kind: 'error', text: 'A quotation mark is not closed.' };
@@ -29,7 +32,7 @@ export function parseLine(line: string, nodes: readonly NodeId[]): ParsedLine {
   return boundTo(node, parseWords(words.slice(0, -2), line.slice(0, flag.at), nodes));
 }
 
-/** The same, asked of this node alone. */
+/** Restricts a parsed command to a single node, for `--to`. */
 function boundTo(node: NodeId, parsed: ParsedLine): ParsedLine {
   if (parsed.kind === 'error') return parsed;
   if (parsed.kind !== 'command') return { kind: 'error', text: `“${parsed.kind}” asks no node.` };
@@ -75,7 +78,9 @@ function parseWords(words: readonly Word[], line: string, nodes: readonly NodeId
   }
 }
 
-/** The value is the rest of the line as it was typed, so `put greeting hello world` needs no quotes. */
+/**
+ * Parses `put`. The value is the rest of the line as typed, so `put greeting hello world` needs no quotes.
+ */
 function parsePut([, key, value, ...more]: readonly Word[], line: string): ParsedLine {
   if (key === undefined || value === undefined) return usage('put KEY VALUE');
   const text = more.length === 0 ? value.text : line.slice(value.at);
@@ -108,12 +113,12 @@ function usage(form: string): ParsedLine {
 
 interface Word {
   readonly text: string;
-  /** Where it begins in the line. */
+  /** The offset of the word in the line. */
   readonly at: number;
   readonly isQuoted: boolean;
 }
 
-/** Null where a quotation mark is not closed. */
+/** Splits a line into words. Returns null if a quotation mark is not closed. */
 function splitWords(line: string): Word[] | null {
   const words = Array.from(line.matchAll(/"([^"]*)"(?!\S)|\S+/g), ({ 0: whole, 1: quoted, index }) => ({
     text: quoted ?? whole,

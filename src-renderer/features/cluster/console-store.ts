@@ -11,14 +11,14 @@ import type { ConsoleCommand } from './console-line.ts';
 export interface ConsoleLine {
   number: number;
   tone: 'input' | 'ok' | 'fail' | 'unknown' | 'note';
-  /** The word that matters: the value, `ok`, `fail`. */
+  /** The highlighted first word: the value that was read, `ok` or `fail`. */
   lead: string;
   text: string;
-  /** The operation it speaks of. */
+  /** The id of the client operation that the line reports, if any. */
   operation: string | null;
 }
 
-/** How an answer came about, where it did not come as usual. */
+/** Describes how a read was served, or returns null for the cluster's default read mode. */
 function readWords(how: ReadHow | undefined): string | null {
   switch (how) {
     case 'stale':
@@ -37,7 +37,10 @@ function readWords(how: ReadHow | undefined): string | null {
 const LINES_MAX = 200;
 const HISTORY_MAX = 100;
 
-/** What was typed into the key-value console of the open run and what came back; survives a change of view. */
+/**
+ * The input history and output of the key-value console for the open run. They are kept when the view
+ * changes.
+ */
 export const useConsoleStore = defineStore('console', () => {
   const control = useControlStore();
   const run = useRunStore();
@@ -45,7 +48,7 @@ export const useConsoleStore = defineStore('console', () => {
   const lines = ref<ConsoleLine[]>([]);
   const typed = ref<string[]>([]);
   const busy = ref(false);
-  /** How reads are made that do not say it themselves; `default`: as the cluster's options say. */
+  /** The mode for a `get` that does not specify one. `default` uses the cluster's configured mode. */
   const reads = ref<ReadHow | 'default'>('default');
   let number = 0;
 
@@ -68,7 +71,7 @@ export const useConsoleStore = defineStore('console', () => {
     else await send(asChosen(parsed.command));
   }
 
-  /** A read that does not say how is made as was chosen. */
+  /** Applies the selected read mode to a `get` that does not specify its own. */
   function asChosen(command: ConsoleCommand): ConsoleCommand {
     if (command.kind !== 'get' || command.read !== undefined || command.stale === true) return command;
     if (reads.value === 'default') return command;

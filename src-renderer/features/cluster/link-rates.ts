@@ -8,7 +8,10 @@ import { useRunStore } from '../../stores/run.ts';
 const RATES_MS_MIN = 500;
 const NONE: ReadonlyMap<LinkName, number> = new Map();
 
-/** Messages a second by link at the live edge, changing seldom enough to be read; empty anywhere else. */
+/**
+ * Tracks the messages per second on each link while the view follows a live run. Updates are throttled so
+ * that the numbers stay readable.
+ */
 export function useLinkRates(): Readonly<Ref<ReadonlyMap<LinkName, number>>> {
   const run = useRunStore();
   const cursor = useCursorStore();

@@ -9,14 +9,17 @@ import { onSelectedNode } from './on-selected-node.ts';
 
 const NAMES: readonly NodeId[] = Array.from({ length: 9 }, (_, at) => `n${at + 1}`);
 
-/** Who takes part: nodes come, get a vote, and leave. */
+/**
+ * Returns the commands for membership changes (add, promote, remove and replace a node) and for copying a
+ * node's disk.
+ */
 export function memberCommands(): CommandDefinition[] {
   const cluster = useClusterState();
   const control = useControlStore();
   const selection = useSelectionStore();
 
   const configuration = () => configurationOf(cluster.nodes);
-  /** The first name that nobody has, or whose node was removed. */
+  /** Returns the first node name that is unused or whose node has been removed. */
   function freeName(): NodeId | undefined {
     return NAMES.find((name) => {
       const node = cluster.node(name);

@@ -5,10 +5,10 @@ import { useRunStore } from '../../stores/run.ts';
 import { flightsAt, flightsOfPlan, planFlights } from './topology/flights.ts';
 import type { DrawnFlight, Flight } from './topology/flights.ts';
 
-/** So much of the watcher's time is asked for at once; milliseconds. */
+/** The length of one loaded chunk, in milliseconds of playback. */
 const CHUNK_MS = 2_000;
 const ROWS_MAX = 400;
-/** Heartbeats are drawn only where a lens is slow enough to tell them apart. */
+/** Heartbeats are drawn only at playback speeds slow enough to tell them apart. */
 const HEARTBEATS_RATE_MAX = 1 / 50;
 
 interface Chunk {
@@ -18,8 +18,9 @@ interface Chunk {
 }
 
 /**
- * The messages under way around the cursor, away from the live edge: asked by windows of time as wide as two seconds of watching, the next
- * (of the direction in which it plays) before the present one ends. One question at a time; those that the cursor has left are not asked.
+ * Provides the messages in flight around the cursor when the view is not following a live run. They are
+ * loaded in chunks of two seconds of playback, and the next chunk is prefetched. Only one query runs at a
+ * time, and chunks that the cursor has already passed are skipped.
  */
 export function useMessageWindow(): { flights: () => Flight[]; changed: Readonly<{ value: number }> } {
   const run = useRunStore();
@@ -67,14 +68,14 @@ export function useMessageWindow(): { flights: () => Flight[]; changed: Readonly
         changed.value++;
       }
     } catch {
-      // The state at the cursor fails for the same reason and says so.
+      // The query for the state at the cursor fails for the same reason, and reports the error.
     } finally {
       underWay = false;
     }
   }
 
   watch(wanted, () => void fill(), { immediate: true });
-  // What a live run had recorded near its edge was not all there yet.
+  // Chunks loaded near the live position may be incomplete, so drop them.
   watch(
     () => [run.runId, cursor.atEdge],
     () => chunks.clear(),

@@ -4,13 +4,19 @@ import { useControlStore } from '../../stores/control.ts';
 import { useFaultsStore } from '../faults/faults-store.ts';
 import type { Destination } from '../faults/partitions.ts';
 
-/** A hand that shakes does not drag; CSS pixels. */
+/**
+ * The distance in CSS pixels that the pointer must move before a drag starts, so that a shaky click is not a
+ * drag.
+ */
 const DRAG_PX_MIN = 6;
 
-/** Dragging a node into another group. `moved` is told how far it is from where it stands, and null when it is let go of. */
+/**
+ * Handles dragging a node into another partition group. `moved` receives the offset from the node's position,
+ * or null when the drag ends.
+ */
 export function useNodeDrag(moved: (by: { x: number; y: number } | null) => void): {
   press: (event: PointerEvent, node: NodeId) => void;
-  /** Whether the click that ends a drag comes now; asked once, it is forgotten. */
+  /** Returns true if the current click is the end of a drag. Calling it resets the flag. */
   wasDrag: () => boolean;
 } {
   const faults = useFaultsStore();
@@ -71,7 +77,7 @@ export function useNodeDrag(moved: (by: { x: number; y: number } | null) => void
   return { press, wasDrag };
 }
 
-/** The group's place or the other node under the pointer; the dragged box itself lies above all and does not count. */
+/** Returns the drop zone or node under the pointer. The dragged node is always on top, so it is ignored. */
 function destinationAt(x: number, y: number, dragged: NodeId): Destination | null {
   for (const element of document.elementsFromPoint(x, y)) {
     if (!(element instanceof HTMLElement)) continue;
