@@ -3,41 +3,41 @@ import type { RuleId } from './rule-book.ts';
 
 export const RULE_EVIDENCE: Readonly<Record<RuleId, string>> = {
   'election-safety':
-    'Every node that becomes leader, and everybody whom another node takes for the leader of a term.',
+    'Every node that becomes leader, and every node that another node recognises as the leader of a term.',
   'leader-append-only':
-    'Entries that a node removes, appends over others, or gives up for a snapshot while it leads.',
+    'Entries that a node truncates, overwrites or discards for a snapshot while it is leader.',
   'log-matching':
-    'The chain hash of the log that every append, commit, apply and snapshot tells: the same for one index and term, even if the entry is long gone. Without hashes, as in some traces from elsewhere, the terms of all entries before it.',
+    'The chain hash of the log that each append, commit, apply and snapshot records. It must be the same for a given index and term, even if the entry was removed long ago. If there are no hashes, as in some external traces, the terms of all preceding entries are compared.',
   'leader-completeness':
-    'The log of each elected leader against what leaders of lower terms committed; and what a leader commits that was replaced without hearing of it, against the logs of its successors. A candidate may win a term after a leader of a higher one has committed, so only lower terms count. Compacted entries count as held.',
+    'The log of each elected leader is compared with the entries committed in lower terms. If a deposed leader commits before it learns of its successors, those entries are compared with the successors’ logs. Only lower terms count, because a candidate may win a term after a leader of a higher term has committed. Compacted entries count as present.',
   'one-value-a-ballot':
-    'The value that every acceptance and every proposer names for one slot and ballot. A proposer that begins a ballot again after a restart breaks it.',
+    'The value that each acceptance and each proposal records for a slot and ballot. A proposer that reuses a ballot after a restart violates the rule.',
   'promises-kept':
-    'A node is bound by its own Prepare, by a Promise, an Accepted and an answer to a heartbeat, from when they were sent; on another disk too, because others count on it.',
+    'A node is bound by its own Prepare, and by every Promise, Accepted and heartbeat reply, from the time it sends them. This applies even after its disk is replaced, because other nodes rely on those messages.',
   'safe-value':
-    'What the quorum had accepted, recomputed from its writes and not taken from its answers. The quorum are the leader and those whose whole promises it had when it took over; a leader without one breaks the rule too.',
+    'The values that the quorum had accepted, recomputed from disk writes rather than taken from replies. The quorum consists of the leader and the nodes whose complete promises it had received when it took over. A leader without such a quorum also violates the rule.',
   'chosen-once':
-    'The disks that hold a value from one and the same ballot, also of nodes that were killed since.',
+    'The disks that hold a value from the same ballot, including the disks of nodes that have since been killed.',
   'learned-was-chosen':
-    'Every rise of a commit index, and slots that are known to be chosen behind one that is not.',
+    'Every increase of a commit index, and slots that are known to be chosen beyond a slot that is not.',
   'state-machine-safety':
-    'Chain hashes of what nodes committed, applied, and put into snapshots or installed from them; where no two nodes told one, the terms of what they committed.',
+    'The chain hashes of the entries that nodes committed, applied, saved in snapshots or installed from snapshots. If no two nodes recorded a hash to compare, the terms of the committed entries are used.',
   monotonic:
-    'The term that each start finds on the disk; commit and applied index from start to end. A disk of another id begins anew, and a term that never reached the disk may be forgotten.',
+    'The term that a node reads from disk at each start, and its commit and applied indexes while it runs. A disk with a different id starts afresh, and a term that never reached the disk may be forgotten.',
   'vote-durability':
-    'Votes that were sent, and votes that a disk held when a write was complete or the node came up. A change of mind that never left the memory counts for nothing; a disk of another id is another voter.',
+    'Votes that were sent, and votes that were on disk when a write completed or the node started. A vote that changed only in memory does not count. A disk with a different id counts as a different voter.',
   'committed-is-durable':
-    'When the commit index of a leader rises: whether the disks of a majority of its voters (of a joint configuration, of each half) hold that very entry, or a snapshot behind it. The disk of a killed node counts.',
+    'Each time a leader’s commit index increases, the disks of a majority of its voters must hold that exact entry or a snapshot that includes it. A joint configuration needs a majority of each half. The disk of a killed node counts.',
   configuration:
-    'What a leader puts into its log in its own term: no other configuration is uncommitted, an entry of its term is committed, and the voters change by one server, or the configuration is joint and shares a half with the one before or behind it.',
+    'Each configuration that a leader appends in its own term. No other configuration may be uncommitted, and an entry of the leader’s term must be committed. The voters must change by one server, or the change must go through a joint configuration that shares one half with the previous or next configuration.',
   'exactly-once':
-    'Committed entries of one operation: one at most is applied, and every node skips the others. A node that alone skips what others applied had applied it before and forgotten that. Only with client sessions.',
+    'The committed entries of each operation. At most one is applied, and every node skips the others. If only one node skips an entry that the others applied, it had applied that entry before and forgotten it. Checked only with client sessions.',
   'acknowledged-never-lost':
-    'At the end of the run: the entry that a client was told of is committed and of that operation, no other was ever committed in its place, and some node still has it.',
+    'Checked at the end of the run. The entry that was acknowledged to a client must be committed and belong to that operation, no other entry may ever have been committed at its index, and at least one node must still have it.',
   'lease-and-read-index':
-    'Reads through the log, by ReadIndex or by lease: served at an entry not below any that a client had been told of before the read was invoked, with the value that the commands up to there give the key, where all of them are known.',
+    'Reads served through the log, by ReadIndex or under a lease. The index of the read must be at least as high as every index acknowledged to a client before the read was invoked. If all commands up to that index are known, the read must return the value that they produce.',
   'stale-reads':
-    'Reads that were asked for however old: the value that the committed entries give the key up to the applied index that the node named. Being old breaks nothing and is measured.',
+    'Reads that allow stale results. Each must return the value that the committed entries produce, up to the applied index that the node reported. Staleness is measured, but is not a violation.',
   liveness:
-    'Only where a step `stable` named a stable phase: one of the healthy nodes commits, within the bound, what nobody had committed before; where PreVote and CheckQuorum promise it, no leader rises among them after that. A fork ends the phase without a verdict.',
+    'Checked only if a `stable` step declares a stable phase. Within the time limit, one of the healthy nodes must commit a new entry. If PreVote and CheckQuorum guarantee a stable leader, none of those nodes may become leader after that. A fork ends the phase without a verdict.',
 };

@@ -45,5 +45,5 @@ export function coverageDoubt(rule: CheckId, coverage: Coverage, checked: number
   if (missing !== undefined || checked > 0) return missing;
   const partial = RULE_NEEDS[rule].filter((aspect) => coverage[aspect] === 'partial');
   if (partial.length === 0) return undefined;
-  return `the trace records ${aspectList(partial, 'and')} only in part, and that part has nothing to compare`;
+  return `the trace records ${aspectList(partial, 'and')} only partially, and the recorded part contains nothing to check`;
 }

@@ -91,6 +91,6 @@ export interface Watch {
  * false.
  */
 export function isKnown(watch: Watch, rule: RuleId, node: NodeFacts): boolean {
-  if (!node.known) watch.unsure(rule, `what ${node.id} had in its log is not known`);
+  if (!node.known) watch.unsure(rule, `the log of ${node.id} is unknown`);
   return node.known;
 }

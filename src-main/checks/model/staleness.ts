@@ -61,8 +61,8 @@ export function stalenessText({ answers, ...behind }: Staleness, words: Protocol
   const { entry, entries, newestCommit } = words;
   const entriesText = (several: number): string => (several === 1 ? `1 ${entry}` : `${several} ${entries}`);
   const { medianMs, medianEntries, worstMs, worstEntries } = behind;
-  const of = answers === 1 ? 'The only answer was' : `Half of ${answers} answers were at most`;
+  const of = answers === 1 ? 'The only stale read was' : `Half of the ${answers} stale reads were at most`;
   const worst =
-    answers === 1 ? '' : `, the worst one ${worstMs.toFixed(1)} ms and ${entriesText(worstEntries)}`;
+    answers === 1 ? '' : `; the worst lag was ${worstMs.toFixed(1)} ms and ${entriesText(worstEntries)}`;
   return `${of} ${medianMs.toFixed(1)} ms and ${entriesText(medianEntries)} behind the ${newestCommit}${worst}.`;
 }

@@ -33,7 +33,8 @@ export function lastOrderOf(model: Model, few: readonly Operation[]): LastOrder 
     (last) => search(model, knownBy(model, few, returns, last + 1)).verdict === 'not-linearizable',
   );
   const failing = returns[at] ?? returns.at(-1);
-  if (failing === undefined) throw new RangeError('Operations that never returned contradict nothing');
+  if (failing === undefined)
+    throw new RangeError('Cannot locate a contradiction: none of the operations returned');
   const known = knownBy(model, few, returns, returns.indexOf(failing));
   const others = known.filter(({ id }) => id !== failing.id);
   const without = orderOf(model, others);

@@ -6,5 +6,5 @@ export function noOrderOf(
   few: readonly Pick<ExplainedOperation, 'process' | 'text'>[],
 ): string {
   const told = few.map(({ process, text }) => `${process} ${text}`).join(', ');
-  return `No order of these operations on ${key ?? 'the store'} gives what they gave: ${told} (Herlihy and Wing 1990).`;
+  return `No sequential order of these operations on ${key ?? 'the store'} explains their results: ${told} (Herlihy and Wing 1990).`;
 }

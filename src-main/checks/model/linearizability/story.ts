@@ -28,17 +28,18 @@ const LISTED_MAX = 40;
 export function listText({ few, others, object, moment }: Contradiction): string {
   const heading =
     few.length === 1
-      ? `No order of the operations on ${object} has a place for this one`
-      : `No order of these ${few.length} operations on ${object} gives what they gave`;
+      ? `No sequential order of the operations on ${object} explains the result of this one`
+      : `No sequential order of these ${few.length} operations on ${object} explains their results`;
   const rest =
-    ['', ', and 1 other makes no difference'][others] ?? `, and ${others} others make no difference`;
+    ['', ' (1 other operation is irrelevant)'][others] ?? ` (${others} other operations are irrelevant)`;
   const left = Math.max(0, few.length - LISTED_MAX);
   const lines = few.slice(left).map((operation) => {
     const { id, invoked, completed } = operation;
     const returned = completed === null ? 'never returned' : `returned at ${moment(completed)}`;
     return `  ${named(operation)}: called at ${moment(invoked)}, ${returned} [${id}]`;
   });
-  const before = left === 0 ? [] : [`  ${left} operations before these:`];
+  const before =
+    left === 0 ? [] : [`  (${left} earlier ${left === 1 ? 'operation' : 'operations'} not shown)`];
   return [`${heading}${rest}:`, ...before, ...lines].join('\n');
 }
 
@@ -52,15 +53,15 @@ export function storyOf(contradiction: Contradiction): readonly string[] {
   const name = named(last.failing);
   const told =
     last.steps.length === 0
-      ? [`At ${at} ${name} returned, and no order is left`]
+      ? [`At ${at}, ${name} returned, which rules out every order`]
       : [
-          `Until ${at} one order explains every answer: ${orderText(contradiction)}.`,
-          `Then ${name} returned, and no order is left`,
+          `Until ${at}, this order explains every result: ${orderText(contradiction)}.`,
+          `Then ${name} returned, which rules out every order`,
         ];
   return [
     ...told.slice(0, -1),
     `${told.at(-1) ?? ''}: ${reasonText(contradiction)}.`,
-    [...originText(contradiction), 'A single copy of the data does not answer like this.'].join(' '),
+    [...originText(contradiction), 'A single copy of the data could not return these results.'].join(' '),
   ];
 }
 
@@ -68,7 +69,7 @@ export function storyOf(contradiction: Contradiction): readonly string[] {
 function orderText({ last: { steps }, model, object }: Contradiction): string {
   const told = steps.slice(-STEPS_TOLD_MAX).map(({ operation }) => named(operation));
   const left = steps.length - told.length;
-  if (left > 0) told.unshift(`${left} others`);
+  if (left > 0) told.unshift(`${left} earlier ${left === 1 ? 'operation' : 'operations'}`);
   return `${told.join(', then ')}; ${object} then ${holdsText(model, [steps.at(-1)?.state ?? model.initial])}`;
 }
 
@@ -82,13 +83,13 @@ function reasonText(contradiction: Contradiction): string {
   const latest = before.toSorted((a, b) => (b.completed ?? 0) - (a.completed ?? 0))[0];
   const place =
     latest === undefined
-      ? 'wherever it is put,'
-      : `it was called after ${named(latest)} had returned, so it comes later in every order, and there`;
+      ? 'wherever it is placed,'
+      : `it was called after ${named(latest)} had returned, so it must come later, and at that point`;
   if (isOfOne(model, failing))
     return few.length === 1 ? neverThere(failing) : `${place} ${object} ${notHeld(failing)}`;
-  if (found.length === 0) return `${place} something else no longer fits`;
+  if (found.length === 0) return `${place} another result becomes impossible`;
   const fits = found.some((state) => model.step(state, failing) !== undefined);
-  return `${place} ${object} ${holdsText(model, found)}${fits ? '; where that fits it, the others no longer fit' : ''}`;
+  return `${place} ${object} ${holdsText(model, found)}${fits ? '; in the orders where its result is possible, another result is not' : ''}`;
 }
 
 /** True for a read whose result comes from a single write, rather than from a sum or from several keys. */
@@ -105,16 +106,16 @@ function notHeld({ result }: Operation): string {
 }
 
 function neverThere({ result }: Operation): string {
-  return `nobody had put ${valueText(result ?? null)} there by then`;
+  return `no operation had written ${valueText(result ?? null)} by then`;
 }
 
 /** Explains where the value that a read returned came from. */
 function originText({ model, few, last: { failing }, origin }: Contradiction): string[] {
   if (!isOfOne(model, failing)) return [];
-  if (origin === undefined) return few.length === 1 ? [] : ['Only at the very beginning it was.'];
+  if (origin === undefined) return few.length === 1 ? [] : ['That was true only in the initial state.'];
   return origin.invoked > (failing.completed ?? Infinity)
-    ? [`That came only later, by ${named(origin)}.`]
-    : [`What it read was from ${named(origin)} and had been replaced by then.`];
+    ? [`That value was written only later, by ${named(origin)}.`]
+    : [`The value it read came from ${named(origin)} and had already been overwritten.`];
 }
 
 /** Describes the possible states, such as `holds 2 or 3` or `is held`. */
