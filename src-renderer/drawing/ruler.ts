@@ -9,9 +9,9 @@ export type RulerMode = 'absolute' | 'relative' | 'wall';
 
 export const RULER_MODES = ['absolute', 'relative', 'wall'] as const satisfies readonly RulerMode[];
 export const RULER_WORDS: Record<RulerMode, string> = {
-  absolute: "time since the run's start",
-  relative: 'time before and after a moment',
-  wall: 'wall clock time (UTC)',
+  absolute: 'time since start of run',
+  relative: 'time relative to a chosen point',
+  wall: 'wall-clock time (UTC)',
 };
 
 /** Formats timestamps for one ruler mode. */
@@ -54,7 +54,7 @@ export function relativeScale(originNs: number, view: Viewport): TimeScale {
   return {
     mode: 'relative',
     zeroNs: originNs,
-    name: 'since zero',
+    name: 'relative',
     write(atNs, decimals) {
       const sinceNs = atNs - originNs;
       const digits = Math.max(0, Math.min(decimals, 9) - unit.decimals);

@@ -88,7 +88,7 @@ function configuration(): ChartConfiguration<'bar'> {
             label: (item) => `${item.dataset.label ?? ''} ${formatMs(Number(item.raw))} ms`,
             footer: (items) => {
               const bar = props.bars[items[0]?.dataIndex ?? -1];
-              return bar ? `${bar.sum}\nPress to see it in the Timeline` : '';
+              return bar ? `${bar.sum}\nClick to show in the Timeline` : '';
             },
           },
         },
@@ -107,7 +107,8 @@ function update(chart: Chart<'bar'>): void {
 
 const drawn = useChart<'bar'>(canvas, configuration, update);
 const words = computed(
-  () => `Bar chart of ${props.bars.length} elections, split into phases. The table has the figures.`,
+  () =>
+    `Bar chart of ${props.bars.length} elections, split into phases. The values are available as a table.`,
 );
 defineExpose({ drawn });
 </script>

@@ -88,7 +88,7 @@ function configuration(): ChartConfiguration<'line'> {
             autoSkip: false,
             callback: (value) => tickLabels.get(Number(value)) ?? '',
           },
-          title: { display: isOnPaper, text: 'time since the run began', color: colour.t3, font: sans },
+          title: { display: isOnPaper, text: 'Time since start of run', color: colour.t3, font: sans },
           afterBuildTicks: (axis) => {
             const ticks = chooseTicks({ fromNs: 0, toNs: axis.max * 1e9 }, Math.max(axis.width / scale, 100));
             tickLabels.clear();

@@ -88,9 +88,9 @@ function configuration(): ChartConfiguration<'scatter'> {
             title: ([item]) => `trial ${item?.parsed.x ?? ''}`,
             label: (item) => {
               const dot = props.dots[item.dataIndex];
-              return `${dot?.open ? 'given up after ' : ''}${formatMs(dot?.value ?? 0)} ${props.unit}`;
+              return `${dot?.open ? 'timed out after ' : ''}${formatMs(dot?.value ?? 0)} ${props.unit}`;
             },
-            footer: () => 'Press to open its trace, drag to select',
+            footer: () => 'Click to open the trace, or drag to select',
           },
         },
       },

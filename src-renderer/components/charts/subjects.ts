@@ -9,7 +9,7 @@ export const SUBJECTS = [
   { value: 'detection', label: 'Detection' },
   { value: 'campaign', label: 'Campaign' },
   { value: 'firstCommit', label: 'First commit' },
-  { value: 'downtime', label: 'Clients waited' },
+  { value: 'downtime', label: 'Client downtime' },
 ] as const;
 export type Subject = (typeof SUBJECTS)[number]['value'];
 /** The metrics that are measured per election. */

@@ -15,13 +15,13 @@ const NOTE_MAX = 4_000;
 <template>
   <ModalDialog
     :open="draft !== null"
-    :title="draft?.id === null ? 'Bookmark this moment' : 'Edit the bookmark'"
+    :title="draft?.id === null ? 'Add bookmark' : 'Edit bookmark'"
     class="top-[16vh] w-[min(30rem,92vw)]"
     @close="bookmarks.discard()"
   >
     <template #description>
       <span class="mono">{{ draft ? formatMoment(draft.atNs, 6) : '' }}</span>
-      – kept in the trace file, so that it travels with it.
+      – saved in the trace file, so anyone who opens the file sees it.
     </template>
     <form v-if="draft" class="flex flex-col gap-2" @submit.prevent="bookmarks.save()">
       <label class="flex flex-col gap-1 text-t2">

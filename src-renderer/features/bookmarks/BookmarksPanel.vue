@@ -60,10 +60,10 @@ const addKey = computed(() => commandKey('bookmark.add'));
       </li>
     </ul>
     <p v-if="bookmarks.bookmarks.length === 0" class="mb-1.5 text-t3">
-      None yet. A bookmark keeps a moment and your note on it in the trace file.
+      No bookmarks yet. A bookmark saves a point in time and your note in the trace file.
     </p>
     <button type="button" class="button mt-1" @click="runCommand('bookmark.add')">
-      Bookmark this moment <kbd v-if="addKey" class="key" aria-hidden="true">{{ keyLabel(addKey) }}</kbd>
+      Add bookmark <kbd v-if="addKey" class="key" aria-hidden="true">{{ keyLabel(addKey) }}</kbd>
     </button>
   </InspectorSection>
 </template>

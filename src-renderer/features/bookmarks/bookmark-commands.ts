@@ -8,12 +8,12 @@ export function bookmarkCommands(): CommandDefinition[] {
   const bookmarks = useBookmarksStore();
   const open = (): boolean => run.runId !== null && run.info !== null;
   const some = (): boolean | string =>
-    open() && (bookmarks.bookmarks.length > 0 || 'this trace has no bookmark yet; N makes one.');
+    open() && (bookmarks.bookmarks.length > 0 || 'this trace has no bookmarks yet. Press N to add one.');
 
   return [
     {
       id: 'bookmark.add',
-      title: 'Bookmark this moment, with a note',
+      title: 'Add bookmark',
       group: 'Follow',
       keys: ['N'],
       when: open,
@@ -21,7 +21,7 @@ export function bookmarkCommands(): CommandDefinition[] {
     },
     {
       id: 'bookmark.next',
-      title: 'Next bookmark',
+      title: 'Go to next bookmark',
       group: 'Follow',
       keys: ['V'],
       when: some,
@@ -29,7 +29,7 @@ export function bookmarkCommands(): CommandDefinition[] {
     },
     {
       id: 'bookmark.previous',
-      title: 'Previous bookmark',
+      title: 'Go to previous bookmark',
       group: 'Follow',
       keys: ['Shift+V'],
       when: some,

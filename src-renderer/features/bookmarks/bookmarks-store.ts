@@ -73,7 +73,7 @@ export const useBookmarksStore = defineStore('bookmarks', () => {
     );
     if (!done) return;
     draft.value = null;
-    announcer.announce(`Bookmark “${title}” at ${formatMoment(given.atNs, 6)} is in the trace.`);
+    announcer.announce(`Saved bookmark “${title}” at ${formatMoment(given.atNs, 6)}.`);
   }
 
   function madeAt(atNs: Nanoseconds): { atNs: number; event?: string; fromNs: number; toNs: number } {
@@ -91,7 +91,7 @@ export const useBookmarksStore = defineStore('bookmarks', () => {
     const runId = run.runId;
     if (!runId) return;
     const done = await change(() => bridge.call('removeBookmark', { runId, id: bookmark.id }));
-    if (done) announcer.announce(`Bookmark “${bookmark.title}” is removed.`);
+    if (done) announcer.announce(`Removed bookmark “${bookmark.title}”.`);
   }
 
   async function change(work: () => Promise<unknown>): Promise<boolean> {

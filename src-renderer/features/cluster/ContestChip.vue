@@ -22,7 +22,7 @@ const contest = computed(() => contendersIn(displayed.nodes));
     class="flex min-h-7 items-center gap-1.5 rounded border border-line bg-s1 px-2.5"
     data-testid="contest-chip"
   >
-    <span>{{ listed(contest.nodes) }} contend for slot {{ contest.slot }}; the highest ballot is</span>
+    <span>{{ listed(contest.nodes) }} are competing for slot {{ contest.slot }}; the highest ballot is</span>
     <button
       type="button"
       class="mono cursor-pointer text-accent hover:underline"

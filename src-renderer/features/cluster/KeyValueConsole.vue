@@ -18,30 +18,31 @@ const at = ref<number | null>(null);
 const log = useTemplateRef('log');
 const reason = computed(() => (control.ready === true ? null : control.ready));
 
-const HINT = 'put lamp on · put lamp off --to n2 · get lamp · help · Esc leaves';
+const HINT = 'put lamp on · put lamp off --to n2 · get lamp · help · Esc to leave';
 
 /** The read modes and the guarantee that each one gives. */
 const READS: { value: ReadHow | 'default'; word: string; promise: string }[] = [
-  { value: 'default', word: 'as configured', promise: 'As the options of this cluster say.' },
+  { value: 'default', word: 'as configured', promise: 'Uses the read mode in the cluster options.' },
   {
     value: 'log',
-    word: 'through the log',
-    promise: 'The read is an entry of its own. Linearizable; costs a write.',
+    word: 'via the log',
+    promise: 'The read is appended to the log as an entry. Linearizable, but costs a write.',
   },
   {
     value: 'read-index',
-    word: 'by ReadIndex',
-    promise: 'The leader confirms with a round of heartbeats that it still leads. Linearizable; no write.',
+    word: 'via ReadIndex',
+    promise: 'The leader confirms its leadership with a round of heartbeats. Linearizable, without a write.',
   },
   {
     value: 'lease',
-    word: 'by the lease',
-    promise: 'Answered at once while the leader holds a lease. Linearizable while clocks keep to the bound.',
+    word: 'via lease',
+    promise:
+      'The leader responds immediately while it holds a lease. Linearizable as long as clock drift stays within the bound.',
   },
   {
     value: 'stale',
     word: 'stale',
-    promise: 'From the state of the node that is asked, the selected one if there is one, however old it is.',
+    promise: 'Reads the local state of one node (the selected node, if any). The value may be out of date.',
   },
 ];
 /** ReadIndex and lease reads need a leader, so basic Paxos does not offer them. */
@@ -94,7 +95,7 @@ function recall(by: -1 | 1): void {
       ref="log"
       class="mono max-h-36 min-h-5 overflow-y-auto px-2.5 pt-1.5 leading-5 break-words whitespace-pre-wrap"
       role="log"
-      aria-label="Answers"
+      aria-label="Console output"
       tabindex="0"
     >
       <p class="text-t3">{{ HINT }}</p>
@@ -106,14 +107,14 @@ function recall(by: -1 | 1): void {
           v-if="line.operation"
           type="button"
           class="ml-1.5 cursor-pointer whitespace-normal text-accent underline hover:text-t1"
-          :aria-label="`Follow operation ${line.operation}: what became of it`"
+          :aria-label="`Follow operation ${line.operation} in the Timeline`"
           @click="follow(line.operation)"
         >
-          what became of it
+          follow this operation
         </button>
       </p>
     </div>
-    <p v-if="reason" class="px-2.5 pb-1.5 text-small text-t2">Not now: {{ reason }}</p>
+    <p v-if="reason" class="px-2.5 pb-1.5 text-small text-t2">Unavailable: {{ reason }}</p>
     <form v-else class="mono flex items-center gap-1 px-2.5 pb-1" @submit.prevent="enter">
       <span class="text-accent" aria-hidden="true">›</span>
       <input
@@ -132,7 +133,7 @@ function recall(by: -1 | 1): void {
   </div>
   <label class="mt-1.5 flex items-center gap-2 text-t2" :title="promise">
     reads
-    <select v-model="store.reads" class="field min-h-6.5" aria-label="How reads are made">
+    <select v-model="store.reads" class="field min-h-6.5" aria-label="Read mode">
       <option v-for="choice in reads" :key="choice.value" :value="choice.value">{{ choice.word }}</option>
     </select>
   </label>

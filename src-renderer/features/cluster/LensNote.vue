@@ -9,7 +9,7 @@ const run = useRunStore();
 const cursor = useCursorStore();
 const words = computed(() => {
   if (cursor.atEdge) return null;
-  if (!cursor.playing) return 'standing still';
+  if (!cursor.playing) return 'playback paused';
   return cursor.direction < 0 ? `${rateWords(cursor.rate)}, backwards` : rateWords(cursor.rate);
 });
 </script>
@@ -17,12 +17,12 @@ const words = computed(() => {
 <template>
   <div v-if="words" class="flex min-h-7 items-center gap-1 rounded border border-line bg-s1 px-2.5 text-t2">
     <span>{{ words }}</span>
-    <span v-if="cursor.playing" class="max-[1000px]:hidden">· lens {{ rateLabel(cursor.rate) }}</span>
-    <span v-else class="max-[1000px]:hidden">· messages under way at the cursor</span>
+    <span v-if="cursor.playing" class="max-[1000px]:hidden">· speed {{ rateLabel(cursor.rate) }}</span>
+    <span v-else class="max-[1000px]:hidden">· showing messages in flight at the cursor</span>
     <template v-if="run.live">
       ·
       <button type="button" class="cursor-pointer text-accent hover:underline" @click="cursor.toEdge()">
-        live edge
+        Follow live
       </button>
     </template>
   </div>

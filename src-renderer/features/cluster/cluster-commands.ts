@@ -45,7 +45,7 @@ export function clusterCommands(): CommandDefinition[] {
     ...selectCommands,
     {
       id: 'node.deselect',
-      title: 'Select nothing',
+      title: 'Clear selection',
       group: 'Cluster',
       keys: ['Escape'],
       when: () => selection.item !== null,
@@ -65,7 +65,7 @@ export function clusterCommands(): CommandDefinition[] {
       (node) => {
         if (node.status === 'paused') return null;
         const pause = connection.capabilities?.pause;
-        if (pause && !pause.available) return pause.reason ?? 'this system cannot pause a process.';
+        if (pause && !pause.available) return pause.reason ?? 'this operating system cannot pause a process.';
         return node.status === 'running' ? null : `${node.id} is not running.`;
       },
       (node) => control.execute({ kind: node.status === 'paused' ? 'resume' : 'pause', node: node.id }),
@@ -80,12 +80,14 @@ export function clusterCommands(): CommandDefinition[] {
     ofLeaders(
       onSelectedNode(
         'cluster.campaign',
-        'Let the selected node time out now',
+        'Start an election on the selected node',
         'T',
         (node) => {
           if (node.status !== 'running') return `${node.id} is not running.`;
-          if (node.role === 'leader') return `${node.id} leads already.`;
-          return node.role === 'learner' ? `${node.id} has no vote, so it cannot stand for election.` : null;
+          if (node.role === 'leader') return `${node.id} is already the leader.`;
+          return node.role === 'learner'
+            ? `${node.id} is not a voter, so it cannot start an election.`
+            : null;
         },
         (node) => control.execute({ kind: 'campaign', node: node.id }),
       ),
@@ -93,16 +95,16 @@ export function clusterCommands(): CommandDefinition[] {
     ofLeaders(
       onSelectedNode(
         'cluster.transfer',
-        'Hand the leadership to the selected node',
+        'Transfer leadership to the selected node',
         'M',
         (node) => {
           const lack = control.lacks('transfer');
           if (lack !== null) return lack;
           if (node.status !== 'running') return `${node.id} is not running.`;
-          if (node.role === 'leader') return `${node.id} leads already.`;
-          if (!state.leader) return 'no node leads now.';
+          if (node.role === 'leader') return `${node.id} is already the leader.`;
+          if (!state.leader) return 'the cluster has no leader.';
           const inForce = state.leader.configuration?.configuration;
-          return inForce && !isVoter(inForce, node.id) ? `${node.id} has no vote.` : null;
+          return inForce && !isVoter(inForce, node.id) ? `${node.id} is not a voter.` : null;
         },
         (node) => control.execute({ kind: 'transfer', node: node.id }),
       ),
@@ -113,33 +115,35 @@ export function clusterCommands(): CommandDefinition[] {
       'S',
       (node) => {
         if (node.status !== 'running') return `${node.id} is not running.`;
-        if (node.applied === 0) return `${node.id} has applied nothing yet.`;
+        if (node.applied === 0) return `${node.id} has not applied anything yet.`;
         return node.snapshot && node.applied <= node.snapshot.index
-          ? `${node.id} has applied nothing since its snapshot of ${run.words.entry} ${node.snapshot.index}.`
+          ? `${node.id} has not applied anything since its snapshot at ${run.words.entry} ${node.snapshot.index}.`
           : null;
       },
       (node) => control.execute({ kind: 'snapshot', node: node.id }),
     ),
     {
       id: 'cluster.heal',
-      title: 'Heal all: resume and restart every node, end every fault',
+      title: 'Heal all: end all faults, and resume or restart nodes',
       group: 'Cluster',
       keys: ['H'],
       when: () => {
         if (control.ready !== true) return control.ready;
         const broken = state.nodes.some((node) => node.status === 'paused' || DOWN.has(node.status));
-        return broken || (state.state?.faults.length ?? 0) > 0 ? true : 'nothing is broken.';
+        return broken || (state.state?.faults.length ?? 0) > 0
+          ? true
+          : 'all nodes are up and no fault is active.';
       },
       run: () => control.execute({ kind: 'heal' }),
     },
     {
       id: 'cluster.stop-at-finding',
-      title: 'Freeze the cluster at the next finding, or let it go on',
+      title: 'Toggle freezing the cluster at the next finding',
       group: 'Cluster',
       keys: [],
       when: () => {
         if (control.ready !== true) return control.ready;
-        return checks.live === null ? 'nobody checks this run while it goes on.' : true;
+        return checks.live === null ? 'live checks are off for this run.' : true;
       },
       run: () => control.execute({ kind: 'stop-at-finding', on: checks.live?.stopsAtFinding !== true }),
     },

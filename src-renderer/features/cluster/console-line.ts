@@ -13,7 +13,7 @@ export const USAGE = [
   'get KEY [--log | --read-index | --lease | --stale [NODE]]',
   'delete KEY',
   'cas KEY EXPECTED VALUE',
-  '… --to NODE   asks that node and no other, and shows what it refuses',
+  '… --to NODE   send to this node only, and show if it rejects the request',
   'clear',
 ] as const;
 
@@ -23,7 +23,7 @@ export const USAGE = [
  */
 export function parseLine(line: string, nodes: readonly NodeId[]): ParsedLine {
   const words = splitWords(line);
-  if (words === null) return { kind: 'error', text: 'A quotation mark is not closed.' };
+  if (words === null) return { kind: 'error', text: 'Missing closing quotation mark.' };
   const flag = words.at(-2);
   if (words.length < 3 || flag?.isQuoted !== false || flag.text !== '--to')
     return parseWords(words, line, nodes);
@@ -35,15 +35,15 @@ export function parseLine(line: string, nodes: readonly NodeId[]): ParsedLine {
 /** Restricts a parsed command to a single node, for `--to`. */
 function boundTo(node: NodeId, parsed: ParsedLine): ParsedLine {
   if (parsed.kind === 'error') return parsed;
-  if (parsed.kind !== 'command') return { kind: 'error', text: `“${parsed.kind}” asks no node.` };
+  if (parsed.kind !== 'command') return { kind: 'error', text: `“${parsed.kind}” cannot be used with --to.` };
   const { command: asked } = parsed;
   if (asked.node !== undefined)
-    return { kind: 'error', text: 'The line names two nodes. Leave one of them out.' };
+    return { kind: 'error', text: 'The command names two nodes. Specify only one.' };
   return command({ ...asked, node, only: true });
 }
 
 function noSuchNode(node: string, nodes: readonly NodeId[]): ParsedLine {
-  return { kind: 'error', text: `There is no node ${node}; this cluster has ${nodes.join(', ')}.` };
+  return { kind: 'error', text: `Unknown node ${node}. This cluster has ${nodes.join(', ')}.` };
 }
 
 function parseWords(words: readonly Word[], line: string, nodes: readonly NodeId[]): ParsedLine {
@@ -73,7 +73,7 @@ function parseWords(words: readonly Word[], line: string, nodes: readonly NodeId
     default:
       return {
         kind: 'error',
-        text: `“${verb ?? ''}” is not a command. Known: put, get, delete, cas, help, clear.`,
+        text: `Unknown command “${verb ?? ''}”. Use put, get, delete, cas, help or clear.`,
       };
   }
 }
@@ -95,7 +95,7 @@ function parseGet(rest: string[], nodes: readonly NodeId[]): ParsedLine {
   if (key === undefined || rest.length > 3 || key.startsWith('--')) return usage(GET_FORM);
   if (flag === undefined) return command({ kind: 'get', key });
   if (!READ_FLAGS.includes(flag))
-    return { kind: 'error', text: `“${flag}” is not known; a read may be ${READ_FLAGS.join(', ')}.` };
+    return { kind: 'error', text: `Unknown option “${flag}”. Use one of ${READ_FLAGS.join(', ')}.` };
   const read = flag.slice(2) as ReadHow;
   if (read !== 'stale') return node === undefined ? command({ kind: 'get', key, read }) : usage(GET_FORM);
   if (node === undefined) return command({ kind: 'get', key, stale: true });

@@ -24,11 +24,11 @@ function readWords(how: ReadHow | undefined): string | null {
     case 'stale':
       return 'possibly stale';
     case 'read-index':
-      return 'by ReadIndex';
+      return 'via ReadIndex';
     case 'lease':
-      return 'by the lease';
+      return 'via lease';
     case 'log':
-      return 'through the log';
+      return 'via the log';
     case undefined:
       return null;
   }

@@ -33,15 +33,15 @@ export function memberCommands(): CommandDefinition[] {
   return [
     {
       id: 'cluster.add',
-      title: 'Add a node: it joins as a learner',
+      title: 'Add a node as a learner',
       group: 'Cluster',
       keys: ['Alt+N'],
       when: () => {
         if (control.ready !== true) return control.ready;
         const lack = control.lacks('add-node');
         if (lack !== null) return lack;
-        if (!cluster.leader) return 'no node leads now.';
-        return freeName() === undefined ? 'there are nine nodes already.' : true;
+        if (!cluster.leader) return 'the cluster has no leader.';
+        return freeName() === undefined ? 'the cluster already has the maximum of nine nodes.' : true;
       },
       run: async () => {
         const node = freeName();
@@ -52,9 +52,9 @@ export function memberCommands(): CommandDefinition[] {
     },
     onSelectedNode(
       'cluster.promote',
-      'Promote the selected learner to a full member',
+      'Promote the selected learner to a voter',
       'Alt+V',
-      (node) => control.lacks('promote') ?? (hasVote(node) ? `${node.id} has a vote already.` : null),
+      (node) => control.lacks('promote') ?? (hasVote(node) ? `${node.id} is already a voter.` : null),
       ({ id: node }) => control.execute({ kind: 'promote', node }),
     ),
     onSelectedNode(
@@ -63,23 +63,23 @@ export function memberCommands(): CommandDefinition[] {
       'Alt+M',
       (node) =>
         control.lacks('remove-node') ??
-        (isOutsider(node, configuration()) ? `${node.id} takes no part.` : null),
+        (isOutsider(node, configuration()) ? `${node.id} is not a member of the cluster.` : null),
       ({ id: node }) => control.execute({ kind: 'remove-node', node }),
     ),
     onSelectedNode(
       'cluster.copy-disk',
-      'Copy the selected node’s disk, to be restored later',
+      'Back up the selected node’s disk to restore it later',
       'Alt+S',
       (node) => (node.status === 'running' ? null : `${node.id} is not running.`),
       ({ id: node }) => control.execute({ kind: 'copy-disk', node }),
     ),
     onSelectedNode(
       'cluster.replace',
-      'Replace the selected node’s disk: it comes back as a learner',
+      'Replace the selected node’s disk and rejoin it as a learner',
       'Alt+J',
       (node) =>
         control.lacks('replace-node') ??
-        (isOutsider(node, configuration()) ? `${node.id} takes no part.` : null),
+        (isOutsider(node, configuration()) ? `${node.id} is not a member of the cluster.` : null),
       ({ id: node }) => control.execute({ kind: 'replace-node', node }),
     ),
   ];
