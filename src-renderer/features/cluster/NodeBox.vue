@@ -9,21 +9,24 @@ import { isOutsider, standingWord } from '../../wording/membership.ts';
 import { CANNOT_COMMIT, isDown, nodeDetail, nodeLabel, roleWord, waitingWords } from '../../wording/nodes.ts';
 import type { BoxForm } from './topology/layout.ts';
 
-/** A node on the topology: role as form, term as hue, and how much of the longest log it has committed. */
+/**
+ * One node in the topology. The icon shows its role, the colour its term, and the bar how much of the log it
+ * has committed.
+ */
 const props = defineProps<{
   node: NodeState;
   number: number;
-  /** What the cluster goes by. */
+  /** The cluster's active configuration. */
   configuration: ConfigurationInForce | null;
   form: BoxForm;
   highestIndex: number;
   atNs: number;
   selected: boolean;
-  /** What acts on nodes; this one takes its own. */
+  /** The active faults on all nodes. The component picks out those that target its node. */
   faults?: readonly ActiveFault[];
-  /** It leads, and too few voters hear it. */
+  /** True if the node is a leader that cannot reach a quorum. */
   cutOff?: boolean;
-  /** A dragged node hangs over it. */
+  /** True while another node is being dragged over this one. */
   beside?: boolean;
 }>();
 
@@ -35,7 +38,9 @@ const SIZES: Record<BoxForm, string> = {
 };
 
 const standing = computed(() => standingWord(props.node, props.configuration));
-/** The star says that it leads. */
+/**
+ * A leader without a quorum shows a warning instead of its role, since the star already marks it as leader.
+ */
 const word = computed(() =>
   [props.cutOff ? CANNOT_COMMIT : roleWord(props.node, run.words), standing.value]
     .filter(Boolean)
@@ -55,9 +60,12 @@ const campaigns = computed(
     (props.node.role === 'candidate' || props.node.role === 'pre-candidate'),
 );
 const learns = computed(() => props.node.status === 'running' && props.node.role === 'learner');
-/** Letters for which the line of a small box has room. */
+/** The number of characters that fit on the status line of a small box. */
 const LINE_LENGTH = 16;
-/** Both where they fit. Of a follower its log tells more than its role, which the sign says as well. */
+/**
+ * Shows both the role and the detail if they fit. Otherwise a follower shows only the detail, since the icon
+ * already gives its role.
+ */
 const line = computed(() => {
   if (props.form === 'mini' && props.cutOff) return { word: 'cut off', detail: '' };
   if (props.form === 'mini' || standing.value !== null) return { word: word.value, detail: '' };
@@ -68,17 +76,20 @@ const line = computed(() => {
     ? { word: '', detail: detail.value }
     : { word: word.value, detail: '' };
 });
-/** A longer name takes the room of the word. */
+/** A node name longer than this leaves no room for the word "term". */
 const NAME_LENGTH = 3;
-/** A longer word than `term` has room beside a short number in the largest box alone. */
+/**
+ * Whether "term" or "ballot" fits before the number. The longer word fits only in a full-size box, next to a
+ * short number.
+ */
 const hasTermWord = computed(() => {
-  // Members of other systems have names of their own.
+  // Nodes in imported traces can have longer names.
   if (props.node.id.length > NAME_LENGTH) return false;
   const { term: word, number } = run.words;
   if (word.length <= 4) return props.form !== 'mini';
   return props.form === 'full' && number(term.value).length <= 4;
 });
-/** Where nobody leads a box tells of the node's own ballot, and has a colour of its own. */
+/** In basic Paxos, the box shows the node's own ballot, and each node has a fixed colour. */
 const term = computed(() => (run.words.isLed ? props.node.term : (props.node.ownBallot?.ballot ?? 0)));
 const hue = computed(() =>
   termVariable(run.words.isLed ? run.words.hue(props.node.term) : Number(props.node.id.slice(1))),
@@ -88,13 +99,13 @@ const suffers = computed(() => {
   const own = (props.faults ?? []).filter(
     ({ type, targets }) => targets.includes(props.node.id) && !IN_STATUS.has(type),
   );
-  // What took it down is said once: a kill by the word in the box, the rest here.
+  // Leave out a kill, because the status in the box already shows it.
   return own
     .filter(({ type }) => type !== 'kill' || !isDown(props.node))
     .map(faultWhat)
     .join(' · ');
 });
-/** What is read out after the usual. */
+/** The problems to append to the accessible description. */
 const troubles = computed(() =>
   [props.cutOff && CANNOT_COMMIT, waiting.value, suffers.value].filter(Boolean),
 );

@@ -15,14 +15,16 @@ import { CANNOT_COMMIT, roleWord } from '../../wording/nodes.ts';
 import { useSidesStore } from '../faults/sides-store.ts';
 import { troubles } from './topology/links.ts';
 
-/** The topology as two tables: nodes, and links with what went over them in the last second. */
+/**
+ * The table version of the topology: one table of nodes, and one of links with their current message rates.
+ */
 const displayed = useDisplayedStore();
 const run = useRunStore();
 const sides = useSidesStore();
 const selection = useSelectionStore();
 const cursor = useCursorStore();
 const configuration = computed(() => configurationOf(displayed.nodes));
-/** `voter`, `learner`, `joining`…, and what it holds beside its vote. */
+/** Returns the node's membership status (`voter`, `learner`, `joining`…), and whether it holds a lease. */
 function part(node: NodeState): string {
   const inForce = configuration.value;
   if (!inForce) return '—';
@@ -30,7 +32,7 @@ function part(node: NodeState): string {
   const standing = standingWord(node, inForce) ?? (known === 'voter' ? run.words.voter : known);
   return node.lease ? `${standing}, lease` : standing;
 }
-/** Links that carry something or suffer something. */
+/** The links that have traffic or an active fault. */
 const links = computed(() => {
   const rates = new Map(
     (cursor.atEdge ? (displayed.snapshot?.links ?? []) : []).map(({ from, to, perSecond }) => [

@@ -8,17 +8,23 @@ import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { formatMoment } from '../../wording/time.ts';
 
-/** What happened last before the cursor, messages left out, newest first. A click goes there. */
+/**
+ * Lists the most recent notable events before the cursor, newest first, without messages. Clicking one goes
+ * to it.
+ */
 const run = useRunStore();
 const cursor = useCursorStore();
 const displayed = useDisplayedStore();
 const selection = useSelectionStore();
 const asked = shallowRef<EventDetail[]>([]);
 const SHOWN = 30;
-/** More than are shown: every node says the same of a configuration, and one of them is enough. */
+/**
+ * Fetch more than are shown, because every node reports each configuration change and the duplicates are
+ * removed.
+ */
 const ASKED = 3 * SHOWN;
 
-/** Thousands of ballots may lie far back: those of the last seconds are enough. */
+/** A run can have thousands of ballots, so show only a few from the last seconds. */
 const BALLOTS_SHOWN = 10;
 const BALLOTS_NS = 5e9;
 
@@ -43,7 +49,10 @@ const KINDS: EventKind[] = [
   'gap',
 ];
 
-/** Only the first node that said a configuration's stage counts; newest first, as the events come. */
+/**
+ * Keeps only the first node's report of each stage of a configuration change. Input and output are newest
+ * first.
+ */
 function withoutEchoes(newestFirst: readonly EventDetail[]): EventDetail[] {
   const said = new Set<string>();
   const kept: EventDetail[] = [];
@@ -88,7 +97,7 @@ async function ask(): Promise<void> {
       if (displayed.atNs + 1 === toNs) return;
     }
   } catch {
-    // The state at the cursor fails for the same reason and says so.
+    // The query for the state at the cursor fails for the same reason, and reports the error.
   } finally {
     underWay = false;
   }

@@ -12,7 +12,10 @@ import { useOperationWindow } from './operation-window.ts';
 import { drawStrip } from './topology/strip.ts';
 import type { FaultBand } from './topology/strip.ts';
 
-/** Throughput and 99th percentile of the last 30 s before the cursor, with what was broken behind them; drawn when figures change. */
+/**
+ * A small chart of throughput and p99 latency for the 30 s before the cursor, with faults in the background.
+ * It is redrawn only when something changes.
+ */
 const appearance = useAppearanceStore();
 const history = useHistoryStore();
 const visibility = useDocumentVisibility();
@@ -22,12 +25,12 @@ const { width, height } = useElementSize(room);
 const asTable = ref(false);
 const shown = useOperationWindow();
 
-/** The last whole bucket before the cursor. */
+/** The last complete bucket before the cursor. */
 const last = computed(
   () => shown.value.buckets.findLast((bucket) => bucket.toNs <= shown.value.atNs) ?? null,
 );
 const series = computed(() => operationSeries(shown.value.buckets, shown.value.toNs));
-/** The rate in the last full interval before the cursor. */
+/** The throughput in the last complete interval before the cursor. */
 const rate = computed(() => {
   const { intervals, intervalNs } = series.value;
   const full = intervals.findLast(({ fromNs }) => fromNs + intervalNs <= shown.value.atNs);

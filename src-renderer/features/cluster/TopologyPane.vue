@@ -26,8 +26,8 @@ import { linkAt, placeLinks, troubles } from './topology/links.ts';
 import { LiveVotes } from './topology/live-votes.ts';
 
 /**
- * Nodes as elements, links and messages on a canvas behind them. The canvas is drawn when something on it changed, at most 30 times a second,
- * and never while the window is hidden.
+ * The cluster topology. Nodes are DOM elements; links and messages are drawn on a canvas behind them. The
+ * canvas is redrawn only after a change, at most 30 times per second, and never while the window is hidden.
  */
 const run = useRunStore();
 const cursor = useCursorStore();
@@ -47,7 +47,10 @@ const votes = new LiveVotes();
 const FRAME_MS_MIN = 32;
 
 const nodes = computed(() => displayed.nodes);
-/** The end of the newest leader's log, which the others are measured by; entries that only a dead node has count for nobody. */
+/**
+ * The last log index of the newest leader, which is the reference for all progress bars. Entries that only a
+ * crashed node has are ignored while there is a leader.
+ */
 const highestIndex = computed(() => {
   const leaders = nodes.value.filter(({ role, status }) => role === 'leader' && status === 'running');
   const [newest] = leaders.toSorted((a, b) => b.term - a.term);
@@ -69,10 +72,10 @@ const placed = computed(() =>
   ),
 );
 const suffered = computed(() => troubles(displayed.faults, nodes.value));
-/** What acts on the nodes themselves and does not show in their status. */
+/** The active faults that target nodes rather than links. */
 const onNodes = computed(() =>
   displayed.faults.filter(
-    // While the whole cluster is frozen, that is said once.
+    // A freeze of the whole cluster is shown once, not on every node.
     ({ type, targets }) => !targets[0]?.includes('>') && !(faults.frozen && type === 'clock-freeze'),
   ),
 );
@@ -80,7 +83,7 @@ const hovered = ref<LinkName | null>(null);
 const rates = useLinkRates();
 let frame = 0;
 let drawnAtMs = 0;
-/** What links look like; the canvas is drawn again when it changes. */
+/** A key that changes whenever the appearance of the links changes, to trigger a redraw. */
 const linksKey = computed(() =>
   nodes.value
     .map(({ id, status, role }) => `${id}${status}${role}${outsiders.value.has(id) ? 'out' : ''}`)
@@ -119,7 +122,7 @@ function draw(nowMs: number): void {
   }
   context.setTransform(scale, 0, 0, scale, 0, 0);
   const flights = currentFlights(nowMs);
-  // For tests, which cannot see into a canvas.
+  // Exposed for tests, which cannot inspect a canvas.
   element.dataset['flights'] = String(flights.length);
   element.dataset['sides'] = groupWords(sides.sides);
   element.dataset['stopped'] = [...suffered.value]
@@ -174,7 +177,7 @@ watch(
   () => votes.clear(),
 );
 
-/** Where the pointer is, from the pane's corner; null where it is not on open ground. */
+/** Returns the pointer position relative to the pane, or null if the pane is not mounted. */
 function pointOf(event: MouseEvent): Point | null {
   const corner = room.value?.getBoundingClientRect();
   return corner ? { x: event.clientX - corner.left, y: event.clientY - corner.top } : null;
@@ -183,7 +186,7 @@ function onPointerMove(event: PointerEvent): void {
   const point = event.target === room.value ? pointOf(event) : null;
   hovered.value = point && linkAt(placed.value, point, appearance.tokens.rem);
 }
-/** A link is chosen; with Shift it is added or taken away. The open ground chooses nothing. */
+/** Selects the clicked link, or toggles it with Shift. A click on the background clears the selection. */
 function onGround(event: MouseEvent): void {
   const point = pointOf(event);
   const link = point && linkAt(placed.value, point, appearance.tokens.rem);
@@ -191,7 +194,7 @@ function onGround(event: MouseEvent): void {
   else if (event.shiftKey) selection.toggleLinks([link]);
   else selection.selectLinks([link]);
 }
-/** Twice: both ways. */
+/** A double-click selects both directions of a link. */
 function onGroundTwice(event: MouseEvent): void {
   const point = pointOf(event);
   const link = point && linkAt(placed.value, point, appearance.tokens.rem);
@@ -206,7 +209,7 @@ function onNode(node: string): void {
   if (!drag.wasDrag()) selection.select('node', node);
 }
 
-/** Arrow keys go round the cluster. */
+/** Moves the focus and the selection to the next or previous node, for the arrow keys. */
 function moveFocus(event: KeyboardEvent, at: number): void {
   const step = event.key === 'ArrowRight' || event.key === 'ArrowDown' ? 1 : -1;
   const count = nodes.value.length;
@@ -218,7 +221,7 @@ function moveFocus(event: KeyboardEvent, at: number): void {
   room.value?.querySelector<HTMLElement>(`[data-node="${next.id}"]`)?.focus();
 }
 
-/** One stop for Tab: the selected node, else the leader, else the first. */
+/** The only node in the tab order: the selected node, or else the leader, or else the first node. */
 const tabStop = computed(() => selection.nodeId ?? cluster.leader?.id ?? nodes.value[0]?.id);
 
 onMounted(requestDraw);

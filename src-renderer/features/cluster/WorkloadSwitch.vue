@@ -7,7 +7,10 @@ import { useDisplayedStore } from '../../stores/displayed.ts';
 import { counted } from '../../wording/figures.ts';
 import { WORKLOADS } from './workloads.ts';
 
-/** How much clients write. A workload that is none of the choices (a scenario's) is said beside them. */
+/**
+ * Selects the client workload. A workload that matches no preset, such as one set by a scenario, is shown
+ * next to the presets.
+ */
 const displayed = useDisplayedStore();
 const control = useControlStore();
 const clients = computed(() => displayed.state?.clients ?? 0);

@@ -4,7 +4,10 @@ import { useClusterState } from '../../stores/cluster-state.ts';
 import { useControlStore } from '../../stores/control.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 
-/** A command on the selected node; `refuse` gives the reason why this node cannot take it, or null. */
+/**
+ * Defines a command that acts on the selected node. `refuse` returns why the command is disabled for that
+ * node, or null if it can run.
+ */
 export function onSelectedNode(
   id: string,
   title: string,

@@ -15,7 +15,10 @@ export interface OperationWindow {
   buckets: OperationBucket[];
 }
 
-/** Client operations of the 30 s before the cursor, by quarters of a second: from the snapshot at the live edge, else asked of the trace. */
+/**
+ * Provides the client operations of the 30 s before the cursor, in 250 ms buckets. They come from the live
+ * snapshot while following a live run, and from a trace query otherwise.
+ */
 export function useOperationWindow(): ComputedRef<OperationWindow> {
   const run = useRunStore();
   const cursor = useCursorStore();
@@ -25,7 +28,7 @@ export function useOperationWindow(): ComputedRef<OperationWindow> {
     toNs: BUCKET_NS * BUCKETS,
     buckets: [],
   });
-  /** The end of the window, on the grid of the buckets. */
+  /** The end of the time window, rounded up to a bucket boundary. */
   const endNs = computed(
     () => Math.ceil(Math.max(displayed.atNs, BUCKET_NS * BUCKETS) / BUCKET_NS) * BUCKET_NS,
   );
@@ -44,7 +47,7 @@ export function useOperationWindow(): ComputedRef<OperationWindow> {
         if (endNs.value === toNs) return;
       }
     } catch {
-      // The state at the cursor fails for the same reason and says so.
+      // The query for the state at the cursor fails for the same reason, and reports the error.
     } finally {
       underWay = false;
     }
@@ -59,7 +62,7 @@ export function useOperationWindow(): ComputedRef<OperationWindow> {
     const live = cursor.atEdge ? displayed.snapshot : null;
     const atNs = displayed.atNs;
     if (!live) return { ...asked.value, atNs };
-    // The newest is still filling, and would look like a fall of the rate.
+    // Skip the newest bucket: it is incomplete and would look like a drop in throughput.
     const buckets = live.operations.filter(({ toNs }) => toNs <= atNs);
     return { fromNs: endNs.value - BUCKET_NS * BUCKETS, toNs: endNs.value, atNs, buckets };
   });

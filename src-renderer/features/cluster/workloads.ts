@@ -1,7 +1,7 @@
-/** The workloads that the window offers. */
+/** The workload presets that the user can choose from. */
 
 export interface WorkloadChoice {
-  /** Its command is `workload.ID`. */
+  /** The suffix of the preset's command id, `workload.ID`. */
   readonly id: string;
   readonly label: string;
   readonly title: string;

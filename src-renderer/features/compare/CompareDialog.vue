@@ -18,7 +18,7 @@ import { useRunsStore } from '../../stores/runs.ts';
 import { counted, span, wallClock } from '../../wording/figures.ts';
 import { useCompareStore } from './compare-store.ts';
 
-/** Which run is laid over the open one. */
+/** The dialog for choosing a run to compare with the open run. */
 const compare = useCompareStore();
 const run = useRunStore();
 const runs = useRunsStore();

@@ -6,12 +6,12 @@ import { formatMoment } from '../../wording/time.ts';
 import type { RunInFigures } from './figures-table.ts';
 import { differenceText, figuresTable, ratioText, rowName, sideText } from './figures-table.ts';
 
-/** Both runs in numbers, and where each node's course parts. */
+/** Shows the metrics of both runs side by side, and the first difference on each node. */
 const props = defineProps<{
   a: Omit<RunInFigures, 'costs'>;
   b: Omit<RunInFigures, 'costs'>;
   costs: Record<'a' | 'b', RunCosts | null>;
-  /** Sentences that say why costs are missing. */
+  /** Messages that explain why cost metrics are missing. */
   untold: readonly string[];
   divergence: Divergence | null;
 }>();

@@ -5,7 +5,7 @@ import type { Viewport } from '../../drawing/viewport.ts';
 import { timeToX } from '../../drawing/viewport.ts';
 import { GUTTER_PX } from '../timeline/picture/layout.ts';
 
-/** Above a timeline: the moment that it is aligned at, and where the runs part. */
+/** Marks the alignment point and the first difference on top of a timeline. */
 const props = defineProps<{ plotPx: number; view: Viewport; alignedNs: number; partsNs: number | null }>();
 const scale = useDrawingScale();
 
@@ -16,7 +16,7 @@ function place(atNs: number | null): { left: string } | null {
 }
 const aligned = computed(() => place(props.alignedNs));
 const parts = computed(() => place(props.partsNs));
-/** The word stands on the side with more room. */
+/** Near the right edge, put the label to the left of the line. */
 const leftwards = computed(
   () => props.partsNs !== null && timeToX(props.view, props.plotPx, props.partsNs) > props.plotPx * 0.7,
 );

@@ -19,14 +19,14 @@ import { useCompareStore } from './compare-store.ts';
 import CompareMarks from './CompareMarks.vue';
 import type { Side } from './linked-sides.ts';
 
-/** One of two timelines: whose it is, what it is aligned at, the drawing, and what is selected in it. */
+/** One side of the comparison: the run's title, its alignment selector, its timeline and its inspector. */
 const props = defineProps<{
   side: Side;
   runId: RunId;
   title: string;
   startedAt: string;
   divergence: Divergence | null;
-  /** Where the selected thing is explained. */
+  /** The element into which this side renders its inspector. */
   inspector: HTMLElement | null;
 }>();
 
@@ -36,7 +36,7 @@ const selection = useSelectionStore();
 const timeline = useTimelineStore();
 const compare = useCompareStore();
 const plotPx = ref(0);
-// Both rulers count from the moments that the runs are aligned at, whatever the Timeline's own ruler does.
+// Both rulers show the time relative to the alignment points, regardless of the Timeline view's ruler mode.
 const own = useTimelineScope();
 const scope: TimelineScope = {
   ...own,
@@ -89,7 +89,7 @@ onBeforeUnmount(() => {
   const { [props.side]: _gone, ...others } = compare.shown;
   compare.shown = others;
   cursor.pause();
-  // The window's run stays open for the other views.
+  // Close only run B. Run A stays open for the other views.
   if (props.side === 'b') run.close();
 });
 watch(
@@ -99,7 +99,7 @@ watch(
   },
 );
 
-/** The keys that move A's cursor move B's while B leads. */
+/** While B is active, the playback shortcuts move its cursor instead of A's. */
 const disposers =
   props.side === 'b'
     ? [

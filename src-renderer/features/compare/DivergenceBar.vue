@@ -5,14 +5,14 @@ import { describeParting } from '../../../src-main/api/index.ts';
 import CommandButton from '../../components/CommandButton.vue';
 import { count } from '../../wording/figures.ts';
 
-/** Where the two runs part, in words. */
+/** Describes the first difference between the two runs. */
 const props = defineProps<{
   divergence: Divergence | null;
   searched: number | null;
-  /** Both runs have answered. */
+  /** True once both runs have loaded. */
   ready: boolean;
   gaps: boolean;
-  /** Why there is none to look for. */
+  /** Why the runs cannot be compared event by event, or null if they can. */
   unlike: string | null;
 }>();
 const words = computed(() => {

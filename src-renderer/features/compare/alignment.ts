@@ -1,16 +1,16 @@
-/** Moments at which two runs can be laid over each other. Pure. */
+/** Finds the points in time at which two runs can be aligned. */
 import { wordsOf } from '../../../src-main/api/index.ts';
 import type { BookmarkRow, ElectionRow, FaultRow } from '../../../src-main/api/index.ts';
 import { faultTitle } from '../../wording/faults.ts';
 import { formatMoment } from '../../wording/time.ts';
 
 export interface AlignmentChoice {
-  /** `start`, `leader`, `fault:f1`, `election:2`, `bookmark:<id>`, `at:<ns>`. */
+  /** One of `start`, `leader`, `fault:f1`, `election:2`, `bookmark:<id>` or `at:<ns>`. */
   readonly key: string;
   readonly atNs: number;
-  /** What happened. */
+  /** A description of what happened at this time. */
   readonly what: string;
-  /** A fault that took the leader away. */
+  /** True for a fault that caused the cluster to lose its leader. */
   readonly lostLeader: boolean;
 }
 
@@ -21,7 +21,7 @@ export interface AlignableRun {
   readonly info: { readonly protocol: string };
 }
 
-/** An election names when its leader was lost; a kill that this follows from comes at most so much before. */
+/** A fault on the leader is considered the cause of its loss only if it started at most this long before. */
 const LOST_NS_MAX = 500e6;
 
 export function alignmentChoices({ elections, faults, bookmarks, info }: AlignableRun): AlignmentChoice[] {
@@ -68,8 +68,8 @@ function tookLeader({ fromNs, targets }: FaultRow, elections: readonly ElectionR
 }
 
 /**
- * What somebody would most likely want: the first fault that took the leader away in both, else the first fault in both, else the
- * first leader, else the start. Both by the same kind of moment.
+ * Chooses the default alignment: the first kind of point that both runs have, out of a fault that removed the
+ * leader, any fault, and the first leader. Falls back to the start.
  */
 export function usualAlignment(
   a: readonly AlignmentChoice[],
@@ -87,14 +87,14 @@ export function usualAlignment(
   return { a: 'start', b: 'start' };
 }
 
-/** The moment that a key names; the start where it names none. */
+/** Returns the time for an alignment key, or 0 (the start) if the key is unknown. */
 export function alignedAt(choices: readonly AlignmentChoice[], key: string): number {
   const free = /^at:(\d{1,16})$/.exec(key)?.[1];
   if (free !== undefined) return Number(free);
   return choices.find((choice) => choice.key === key)?.atNs ?? 0;
 }
 
-/** `kill n3, the leader – 5.2506 s` */
+/** Formats an alignment point, such as `kill n3, the leader – 5.2506 s`. */
 export function choiceText({ what, atNs, key }: AlignmentChoice): string {
   return key === 'start' ? what : `${what} – ${formatMoment(atNs, 4)}`;
 }

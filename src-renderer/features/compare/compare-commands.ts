@@ -6,7 +6,7 @@ import type { useTimelineStore } from '../../stores/timeline.ts';
 import { useViewStore } from '../../stores/view.ts';
 import { useCompareStore } from './compare-store.ts';
 
-/** From everywhere: which runs to compare. */
+/** Returns the command that starts a comparison, which is available in every view. */
 export function compareCommands(): CommandDefinition[] {
   const compare = useCompareStore();
   const run = useRunStore();
@@ -41,7 +41,7 @@ const ZOOM_IN = 0.6;
 const PAN_SHARE = 0.25;
 type Timeline = ReturnType<typeof useTimelineStore>;
 
-/** In the comparison itself. They act on the side that leads; the other goes along. */
+/** Returns the commands of the Compare view. They act on the active side, and the other side follows. */
 export function comparisonCommands(
   leading: () => Timeline | undefined,
   show: () => void,

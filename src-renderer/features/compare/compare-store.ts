@@ -12,14 +12,14 @@ import type { AlignmentChoice } from './alignment.ts';
 import { alignedAt, usualAlignment } from './alignment.ts';
 import type { LinkedSide, Side } from './linked-sides.ts';
 
-/** A side that is on the screen. */
+/** The stores of one side of the comparison, while it is mounted. */
 export interface ShownSide extends LinkedSide {
   readonly timeline: ReturnType<typeof useTimelineStore>;
   readonly cursor: ReturnType<typeof useCursorStore>;
   readonly selection: ReturnType<typeof useSelectionStore>;
 }
 
-/** Which two runs are laid over each other, and how. A is the run of this window; B is the other. */
+/** The two runs being compared and their alignment. A is the window's open run, and B is the other run. */
 export const useCompareStore = ofTheWindow(
   defineStore('compare', () => {
     const run = useRunStore();
@@ -29,10 +29,10 @@ export const useCompareStore = ofTheWindow(
     const active = ref<Side>('a');
     const panel = ref<'figures' | 'selected'>('figures');
     const scope = ref<CourseScope>('everything');
-    /** Whether what came before the aligned moments counts as a difference. */
+    /** True if differences before the alignment points count too. */
     const whole = ref(true);
     const dialogOpen = ref(false);
-    /** Chosen on Home, at most two. */
+    /** The runs selected on Home, at most two. */
     const chosen = ref<RunId[]>([]);
     const shown = shallowRef<Partial<Record<Side, ShownSide>>>({});
 
@@ -48,7 +48,7 @@ export const useCompareStore = ofTheWindow(
       return before && before.a === next.a && before.b === next.b ? before : next;
     });
 
-    /** Lays `b` over `a` and shows both. */
+    /** Opens the Compare view with runs `a` and `b`. */
     async function start(a: RunId, b: RunId): Promise<void> {
       if (a === b) throw new Error('A run cannot be compared with itself; choose another.');
       dialogOpen.value = false;
@@ -68,7 +68,7 @@ export const useCompareStore = ofTheWindow(
 
     function choose(runId: RunId, on: boolean): void {
       const others = chosen.value.filter((id) => id !== runId);
-      // A third takes the place of the one that was chosen first.
+      // Selecting a third run replaces the one that was selected first.
       chosen.value = on ? [...others.slice(-1), runId] : others;
     }
 
@@ -76,7 +76,7 @@ export const useCompareStore = ofTheWindow(
       other.wanted = { ...other.wanted, [side]: key };
     }
 
-    // After the other run, which is forgotten first.
+    // Reset when run A changes. This runs after the watcher that clears run B.
     watch(() => run.runId, forget, { flush: 'sync' });
 
     return {

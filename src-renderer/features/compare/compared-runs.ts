@@ -1,4 +1,4 @@
-/** What is asked of both runs: what they can be aligned at, their figures, and where they part. */
+/** Loads the data of both compared runs: their alignment points, their metrics and their first difference. */
 import type { ComputedRef, ShallowRef, Ref } from 'vue';
 import { computed, onScopeDispose, ref, shallowRef, watch } from 'vue';
 import type {
@@ -33,16 +33,16 @@ export interface AskedRun {
 
 export interface ComparedRuns {
   readonly both: ShallowRef<Record<Side, AskedRun> | null>;
-  /** Why one of them did not answer. */
+  /** The error message if a query on either run failed. */
   readonly error: Ref<string | null>;
-  /** The cost of agreement; null until a run has told it, and for one that cannot. */
+  /** The cost metrics of each run. Null while they are loading, or if they are unavailable. */
   readonly costs: ShallowRef<Record<Side, RunCosts | null>>;
-  /** Sentences that say why a run could not tell its costs. */
+  /** Messages that explain why a run's cost metrics are unavailable. */
   readonly untold: Ref<readonly string[]>;
   readonly divergence: ShallowRef<Divergence | null>;
-  /** Why no first difference is looked for; null where it is. */
+  /** Why the runs cannot be searched for a first difference, or null if they can. */
   readonly unlike: ComputedRef<string | null>;
-  /** Steps known to be the same while the search goes on; null when it is over. */
+  /** The number of identical steps found so far while the search is running. Null otherwise. */
   readonly searched: Ref<number | null>;
 }
 
@@ -107,7 +107,7 @@ export function useComparedRuns(
     }
   }
 
-  /** After all else: of a long run they take a while. */
+  /** Loads the cost metrics. This runs last, because it is slow for long runs. */
   async function askCosts(number: number, ids: Record<Side, RunId>): Promise<void> {
     const problems: string[] = [];
     const of = (side: Side): Promise<RunCosts | null> =>

@@ -1,4 +1,4 @@
-/** Links that suffer something, that are chosen, or that are about to be cut. */
+/** Draws the links that have a fault, are selected, or would be blocked by dropping the dragged node. */
 import { linkName } from '../../../../src-main/api/index.ts';
 import type { Tokens } from '../../../drawing/tokens.ts';
 import type { TopologyScene } from './draw.ts';
@@ -6,9 +6,11 @@ import type { Point } from './layout.ts';
 import type { PlacedLink } from './links.ts';
 import { strokeLine } from './links.ts';
 
-/** More labels than these would cover the drawing; then only a link that is chosen or pointed at says what acts on it. */
+/**
+ * More labels than this would clutter the drawing. Beyond it, only selected and hovered links are labelled.
+ */
 const LABELS_MAX = 4;
-/** So many held messages are drawn one by one. */
+/** The maximum number of held messages that are drawn individually. */
 const QUEUE_MAX = 6;
 
 export function drawTroubles(context: CanvasRenderingContext2D, scene: TopologyScene, tokens: Tokens): void {
@@ -38,14 +40,14 @@ export function drawTroubles(context: CanvasRenderingContext2D, scene: TopologyS
   drawLabels(context, scene, tokens);
 }
 
-/** A point on the line, `share` of the way, and its direction. */
+/** Returns the point at the fraction `share` along a link, and the link's unit direction vector. */
 function along({ line }: PlacedLink, share: number): Point & { ux: number; uy: number } {
   const [dx, dy] = [line.to.x - line.from.x, line.to.y - line.from.y];
   const length = Math.hypot(dx, dy) || 1;
   return { x: line.from.x + dx * share, y: line.from.y + dy * share, ux: dx / length, uy: dy / length };
 }
 
-/** Which way it leads: an arrow's head at the receiver. */
+/** Draws an arrowhead at the receiver's end of a link. */
 function drawHead(context: CanvasRenderingContext2D, link: PlacedLink, tokens: Tokens): void {
   const { x, y, ux, uy } = along(link, 1);
   const size = 0.4375 * tokens.rem;
@@ -58,7 +60,8 @@ function drawHead(context: CanvasRenderingContext2D, link: PlacedLink, tokens: T
 }
 
 function drawCross(context: CanvasRenderingContext2D, link: PlacedLink, tokens: Tokens): void {
-  // Near the receiver, which is where the door is; so the crosses of both directions stand apart.
+  // Draw the cross nearer the receiver, where the fault is applied. This also keeps the crosses of the two
+  // directions apart.
   const { x, y } = along(link, 0.62);
   const reach = 0.25 * tokens.rem;
   context.strokeStyle = tokens.colour.fault;
@@ -71,7 +74,7 @@ function drawCross(context: CanvasRenderingContext2D, link: PlacedLink, tokens: 
   context.stroke();
 }
 
-/** Held messages stand in line before the receiver, the oldest next to it. */
+/** Draws held messages as a queue in front of the receiver, with the oldest nearest to it. */
 function drawQueue(context: CanvasRenderingContext2D, link: PlacedLink, held: number, tokens: Tokens): void {
   const { rem, colour } = tokens;
   const { line } = link;
@@ -91,7 +94,7 @@ function drawQueue(context: CanvasRenderingContext2D, link: PlacedLink, held: nu
   write(context, `${held}`, { x, y }, tokens, false);
 }
 
-/** What acts, once for both directions where it is the same. */
+/** Labels links with their faults. If both directions have the same faults, they share one label. */
 function drawLabels(context: CanvasRenderingContext2D, scene: TopologyScene, tokens: Tokens): void {
   const labels: { link: PlacedLink; text: string; near: boolean }[] = [];
   for (const link of scene.links) {

@@ -1,15 +1,15 @@
-/** The sides of a partition: a ground behind the boxes of each. */
+/** Draws the sides of a partition as shaded regions behind the node boxes. */
 import type { NodeId } from '../../../../src-main/api/index.ts';
 import { GREY, formatColour, mix, parseColour } from '../../../drawing/colour.ts';
 import type { Tokens } from '../../../drawing/tokens.ts';
 import type { Point, Size } from './layout.ts';
 
-/** How far the ground reaches beyond the boxes; rem. */
+/** The padding of a region around its boxes, in rem. */
 const ROOM_REM = 0.75;
-/** A gap around each ground keeps it apart from one that it touches; rem. */
+/** The gap that separates a region from its neighbours, in rem. */
 const GAP_REM = 0.375;
 
-/** Corners of the box around a centre. */
+/** Returns the corners of a box with the given centre. */
 function cornersOf({ x, y }: Point, { width, height }: Size): Point[] {
   const [dx, dy] = [width / 2, height / 2];
   return [
@@ -20,12 +20,15 @@ function cornersOf({ x, y }: Point, { width, height }: Size): Point[] {
   ];
 }
 
-/** Positive where `c` lies to the right of the way from `a` to `b`, with y downwards. */
+/**
+ * The cross product, which is positive if `c` is to the right of the line from `a` to `b` (with y pointing
+ * down).
+ */
 function turn(a: Point, b: Point, c: Point): number {
   return (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x);
 }
 
-/** The convex hull, clockwise on the screen. */
+/** Returns the convex hull of the points, clockwise on the screen. */
 export function hullOf(points: readonly Point[]): Point[] {
   const sorted = points.toSorted((a, b) => a.x - b.x || a.y - b.y);
   const half = (all: readonly Point[]): Point[] => {
@@ -43,7 +46,9 @@ export function hullOf(points: readonly Point[]): Point[] {
   return [...half(sorted), ...half(sorted.toReversed())];
 }
 
-/** Two convex shapes lie apart where the line of some edge has all of the other shape on its outer side. */
+/**
+ * Tests two convex shapes for overlap. They are disjoint if one lies entirely outside some edge of the other.
+ */
 function overlap(a: readonly Point[], b: readonly Point[]): boolean {
   const isParted = (shape: readonly Point[], other: readonly Point[]): boolean =>
     shape.some((from, at) => {
@@ -54,8 +59,8 @@ function overlap(a: readonly Point[], b: readonly Point[]): boolean {
 }
 
 /**
- * One ground under each side. Where two would lie over each other nobody could tell who is on which side: then the largest side has none, and
- * each box of the others has its own.
+ * Returns one region for each side of a partition. If the regions would overlap, which would be ambiguous,
+ * the largest side gets no region and every other node gets its own.
  */
 export function groundsOf(
   sides: readonly (readonly NodeId[])[],
@@ -82,10 +87,11 @@ export function drawSides(
   { colour, rem }: Tokens,
 ): void {
   context.lineJoin = 'round';
-  // Between the ground of the view and its lines: seen in both themes, and quieter than any link.
+  // Halfway between the background and the line colour, so that it is visible in both themes but fainter than
+  // any link.
   const ground = formatColour(mix(parseColour(colour.line) ?? GREY, parseColour(colour.s0) ?? GREY, 0.5));
   context.fillStyle = ground;
-  // The larger first, which can spare the gap.
+  // Draw larger regions first, because they can afford to lose the gap to a neighbour.
   for (const shape of grounds.toSorted((a, b) => b.length - a.length)) {
     context.beginPath();
     for (const { x, y } of shape) context.lineTo(x, y);

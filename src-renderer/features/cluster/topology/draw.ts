@@ -14,26 +14,26 @@ export interface TopologyScene {
   size: Size;
   layout: TopologyLayout;
   nodes: readonly NodeState[];
-  /** Nodes that take no part: not let in yet, or removed. */
+  /** The nodes that are not members, because they have not been added yet or have been removed. */
   outsiders: ReadonlySet<NodeId>;
-  /** Messages a second on a directed link, `n1>n2`; empty where nobody counted. */
+  /** Messages per second on each directed link, such as `n1>n2`. Empty if the rates are not available. */
   rates: ReadonlyMap<string, number>;
   flights: readonly Flight[];
   selected: NodeId | null;
   links: readonly PlacedLink[];
-  /** What acts on links and waits in them. */
+  /** The faults and held messages on each link. */
   troubles: ReadonlyMap<LinkName, LinkTrouble>;
-  /** Links that are selected, that the pointer is on, and that letting go of a dragged node would cut. */
+  /** The selected links, the hovered link, and the links that dropping the dragged node would block. */
   chosen: ReadonlySet<LinkName>;
   hovered: LinkName | null;
   threatened: ReadonlySet<LinkName>;
-  /** Those of a partition; empty where every node still reaches every other. */
+  /** The sides of the current partition. Empty if every node can reach every other node. */
   sides: readonly (readonly NodeId[])[];
 }
 
 const LABELS_MAX = 8;
 
-/** Links and messages. Nodes are elements of the page above this canvas. */
+/** Draws the links and messages. The nodes are DOM elements on top of this canvas. */
 export function drawTopology(context: CanvasRenderingContext2D, scene: TopologyScene, tokens: Tokens): void {
   const { size, layout, nodes } = scene;
   context.clearRect(0, 0, size.width, size.height);
@@ -73,14 +73,17 @@ function drawLinks(context: CanvasRenderingContext2D, scene: TopologyScene, toke
     context.strokeStyle = rate > 0 || (open && led && rates.size === 0) ? colour.t3 : colour.s3;
     context.lineWidth = 1;
     context.setLineDash(open ? [] : [2, 5]);
-    // What acts on it draws the line.
+    // `drawTroubles` draws the links that have faults.
     if (!scene.troubles.has(name)) strokeLine(context, line);
     if (from < to) drawRate(context, scene, from, to, line, tokens);
   }
   context.setLineDash([]);
 }
 
-/** One figure for both directions of a link, beside its middle; only where a node is selected do all links say theirs. */
+/**
+ * Draws the combined message rate of both directions next to the middle of a link. While a node is selected,
+ * only its links show a rate.
+ */
 function drawRate(
   context: CanvasRenderingContext2D,
   scene: TopologyScene,
@@ -100,7 +103,7 @@ function drawRate(
   const length = Math.hypot(dx, dy) || 1;
   context.font = `${0.75 * rem}px 'JetBrains Mono Variable', monospace`;
   context.textBaseline = 'middle';
-  // Beside the pair of lines, on the side away from the middle one, as far as the figure is wide in that direction.
+  // Offset the label sideways by its own extent in that direction, so that it clears both lines.
   const width = context.measureText(text).width;
   const aside =
     LINK_OFFSET_REM * rem +

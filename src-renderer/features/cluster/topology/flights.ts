@@ -5,21 +5,24 @@ import {
   type NodeId,
 } from '../../../../src-main/api/index.ts';
 
-/** A message as it is drawn: where it flies and how far it is. */
+/** A message in flight, as drawn in the topology. */
 export interface Flight {
   id: string;
   from: NodeId;
   to: NodeId;
-  /** 0 at the sender, 1 at the receiver. */
+  /** The position along the link: 0 at the sender, 1 at the receiver. */
   progress: number;
-  /** The message ended on the way. */
+  /** True if the message is dropped or lost before it is delivered. */
   lost: boolean;
-  /** So many like it wait on the same link; 1 for a message drawn by itself. */
+  /** The number of waiting messages on the link that this marker represents, or 1 for a single message. */
   count: number;
   row: MessageRow;
 }
 
-/** Loopback messages fly for 0.1 ms; anything shorter on the screen than this cannot be seen. */
+/**
+ * The minimum animation times. A message on the loopback interface takes about 0.1 ms, which is far too short
+ * to see.
+ */
 export const VOTE_MS_MIN = 400;
 export const OTHER_MS_MIN = 200;
 
@@ -27,12 +30,12 @@ export function isVote(row: MessageRow): boolean {
   return messageForm(row.type)?.isElection === true;
 }
 
-/** Messages that only keep a leader in office, and the answers to them, are folded into the rates of links. */
+/** Returns true for a heartbeat: an append message without entries. */
 export function isHeartbeat(row: MessageRow): boolean {
   return messageForm(row.type)?.mark === 'entries' && row.entries === 0;
 }
 
-/** The end of the true flight: delivery, or the arrival or loss that was its end; open ones last to the end of time. */
+/** Returns the time at which a message was delivered or lost, or Infinity if it is still in flight. */
 function endOf(row: MessageRow): Nanoseconds {
   if (row.deliveredNs !== null) return row.deliveredNs;
   if (row.fate === 'under-way') return Infinity;
@@ -40,8 +43,9 @@ function endOf(row: MessageRow): Nanoseconds {
 }
 
 /**
- * The messages under way at a moment that stands still: those sent and not yet delivered, both ends included, so that stepping to either
- * shows the message. Those that nobody has taken in yet (their receiver is paused, for instance) are drawn as one a link, with their number.
+ * Returns the messages in flight at `atNs`, for paused playback. The send and delivery times are both
+ * inclusive, so stepping to either event shows the message. Messages that were never processed (for example,
+ * because the receiver is paused) are merged into one marker per link, with a count.
  */
 export function flightsAt(rows: readonly MessageRow[], atNs: Nanoseconds): Flight[] {
   const flights: Flight[] = [];
@@ -59,7 +63,10 @@ export function flightsAt(rows: readonly MessageRow[], atNs: Nanoseconds): Fligh
   return [...flights, ...waiting.values()];
 }
 
-/** When each message is drawn: long enough to be seen, and an answer not before what it answers has come in. */
+/**
+ * The animation interval of a message. It is stretched to be visible, and a reply starts only after its
+ * request has arrived.
+ */
 export interface DrawnFlight {
   row: MessageRow;
   startNs: Nanoseconds;
@@ -67,8 +74,8 @@ export interface DrawnFlight {
 }
 
 /**
- * Plans the drawing of messages while time plays at `rate`: a vote takes at least 400 ms of the watcher's time, anything else 200. What a
- * node sends because of a message starts where that message was drawn to arrive.
+ * Schedules message animations for the playback speed `rate`. Election messages take at least 400 ms on
+ * screen, and others at least 200 ms. A reply starts when the animation of its request ends.
  */
 export function planFlights(rows: readonly MessageRow[], rate: number): DrawnFlight[] {
   const inOrder = [...rows].sort((a, b) => a.sentNs - b.sentNs);
@@ -110,7 +117,9 @@ function flight(row: MessageRow, progress: number): Flight {
   };
 }
 
-/** `RequestVote`, `vote`, `no vote`, `12 entries`, `ok`. */
+/**
+ * Returns the label of a message in flight, such as `RequestVote`, `vote`, `no vote`, `12 entries` or `ok`.
+ */
 export function flightLabel({ type, granted, entries }: MessageRow): string {
   const { mark, answers } = messageForm(type) ?? {};
   switch (mark) {

@@ -1,4 +1,6 @@
-/** Where nodes stand: on an ellipse, the first at the top, the others clockwise, as large as the room allows. */
+/**
+ * Lays out the nodes clockwise on an ellipse that fills the available space, with the first node at the top.
+ */
 
 export interface Size {
   width: number;
@@ -8,13 +10,16 @@ export interface Point {
   x: number;
   y: number;
 }
-/** full: role, vote and commit on lines of their own; compact: two lines; mini: the least that can be read. */
+/**
+ * The size of a node box. `full` has separate lines for role, vote and commit index, `compact` has two lines,
+ * and `mini` is the smallest readable size.
+ */
 export type BoxForm = 'full' | 'compact' | 'mini';
 
 export interface TopologyLayout {
   form: BoxForm;
   box: Size;
-  /** Centres, in the order of the nodes. */
+  /** The centre of each box, in node order. */
   centres: Point[];
 }
 
@@ -23,10 +28,10 @@ const BOX_REM: Record<BoxForm, Size> = {
   compact: { width: 7.5, height: 2.875 },
   mini: { width: 5.5, height: 2.875 },
 };
-/** Room around the ellipse for key caps, and the least gap between boxes; rem. */
+/** The margin around the ellipse for the shortcut badges, and the minimum gap between boxes, in rem. */
 const MARGIN_REM = 1.25;
 const GAP_REM = 0.75;
-/** No wider than looks like one cluster; rem. */
+/** The maximum radius in rem. On a larger ellipse, the nodes would no longer look like one cluster. */
 const RADIUS_REM_MAX = 21;
 
 export function layoutTopology(count: number, room: Size, rem: number): TopologyLayout {
@@ -66,7 +71,10 @@ function fits(layout: TopologyLayout, room: Size): boolean {
   return layout.box.width <= room.width && layout.box.height <= room.height;
 }
 
-/** The directed line from one box to another: leaves and enters at the borders, a little to the right of the middle line. */
+/**
+ * Returns the directed line between the borders of two boxes, shifted to the right of the centre line by
+ * `offset`.
+ */
 export function linkLine(
   from: Point,
   to: Point,
@@ -87,7 +95,7 @@ export function linkLine(
   };
 }
 
-/** How far a box reaches from its centre in a direction. */
+/** Returns the distance from the centre of a box to its border in the direction `unit`. */
 function borderDistance(unit: Point, box: Size): number {
   const byWidth = unit.x === 0 ? Infinity : box.width / 2 / Math.abs(unit.x);
   const byHeight = unit.y === 0 ? Infinity : box.height / 2 / Math.abs(unit.y);

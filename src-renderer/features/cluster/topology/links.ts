@@ -1,4 +1,4 @@
-/** Directed links on the topology: where each lies, which is under the pointer, and what acts on it. Pure but for the stroke at the end. */
+/** The directed links of the topology: their geometry, hit testing and faults. */
 import { linkName } from '../../../../src-main/api/index.ts';
 import type { ActiveFault, LinkName, NodeId, NodeState } from '../../../../src-main/api/index.ts';
 import { faultWhat } from '../../../wording/faults.ts';
@@ -6,11 +6,11 @@ import { stoppedLinks } from '../../faults/sides-store.ts';
 import type { Point, TopologyLayout } from './layout.ts';
 import { linkLine } from './layout.ts';
 
-/** Each direction lies this far beside the middle line; rem. */
+/** The distance of each direction's line from the centre line, in rem. */
 export const LINK_OFFSET_REM = 0.25;
-/** Between a line's end and the box; rem. */
+/** The gap between the end of a line and the node box, in rem. */
 export const LINK_GAP_REM = 0.375;
-/** How near the pointer has to be; rem. */
+/** The hit-test tolerance, in rem. */
 const REACH_REM = 0.5;
 
 export interface PlacedLink {
@@ -31,7 +31,7 @@ export function placeLinks(nodes: readonly NodeId[], layout: TopologyLayout, rem
   );
 }
 
-/** The nearest link within reach; null where there is none. */
+/** Returns the link nearest to `point` within the hit-test tolerance, or null if there is none. */
 export function linkAt(links: readonly PlacedLink[], point: Point, rem: number): LinkName | null {
   let best: LinkName | null = null;
   let least = REACH_REM * rem;
@@ -52,17 +52,19 @@ function distanceTo({ from, to }: PlacedLink['line'], point: Point): number {
   return Math.hypot(point.x - (from.x + at * dx), point.y - (from.y + at * dy));
 }
 
-/** What a link suffers. */
+/** The combined effect of all active faults on one link. */
 export interface LinkTrouble {
-  /** Nothing passes. */
+  /** True if the link blocks all messages. */
   stopped: boolean;
-  /** What acts, in words; empty where a line through it says enough. */
+  /**
+   * Descriptions of the faults. Partitions are left out, because the cross on the link already shows them.
+   */
   words: string[];
-  /** So many messages wait in its door. */
+  /** The number of messages held on the link. */
   held: number;
 }
 
-/** By link; only those that suffer something. */
+/** Returns the fault state of each link that has a fault or held messages. */
 export function troubles(
   faults: readonly ActiveFault[],
   nodes: readonly Pick<NodeState, 'id' | 'held' | 'heldBehind'>[],

@@ -3,18 +3,21 @@ import type { Flight } from './flights.ts';
 import { flightsOfPlan, planFlights } from './flights.ts';
 import type { DrawnFlight } from './flights.ts';
 
-/** A vote seen for the first time this long after it was sent is history. */
+/** An election message that is already this old when it first appears is not animated. */
 const STALE_MS = 2_500;
 
 /**
- * Votes of a live run, each drawn once: the snapshot repeats those of the last two seconds, and the watcher's clock plays them from the moment
- * they were first seen.
+ * Animates the election messages of a live run. Each snapshot repeats those of the last two seconds, so each
+ * message is animated only once, in real time from when it is first seen.
  */
 export class LiveVotes {
   readonly #seen = new Set<string>();
   #plan: DrawnFlight[] = [];
 
-  /** `nowMs` is the watcher's clock. Returns whether there is something new to draw. */
+  /**
+   * Adds the messages of a snapshot. `nowMs` is the window's clock. Returns true if there is something new to
+   * draw.
+   */
   take(rows: readonly MessageRow[], edgeNs: number, nowMs: number): boolean {
     const fresh = rows.filter((row) => !this.#seen.has(row.id) && edgeNs - row.sentNs < STALE_MS * 1e6);
     this.#forget(rows);
@@ -32,7 +35,7 @@ export class LiveVotes {
     return true;
   }
 
-  /** What is drawn now; empty once all have landed. */
+  /** Returns the messages to draw now. Empty once all animations have finished. */
   flights(nowMs: number): Flight[] {
     return flightsOfPlan(this.#plan, nowMs * 1e6);
   }
@@ -46,7 +49,7 @@ export class LiveVotes {
     this.#plan = [];
   }
 
-  /** An answer that came in a later snapshot still starts where its request was drawn to arrive. */
+  /** Delays a reply from a later snapshot until the animation of its request has ended. */
   #afterItsRequest(drawn: DrawnFlight): void {
     if (!drawn.row.type.endsWith('Reply')) return;
     const request = this.#plan.findLast(

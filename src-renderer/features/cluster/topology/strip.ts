@@ -4,11 +4,11 @@ import type { OperationSeries, TimePoint } from '../../../components/charts/oper
 import type { Tokens } from '../../../drawing/tokens.ts';
 import type { Size } from './layout.ts';
 
-/** A stretch of time in which something was broken. */
+/** A time range during which a fault was active. */
 export interface FaultBand {
   label: string;
   fromNs: Nanoseconds;
-  /** null: it lasts. */
+  /** The end of the fault, or null if it is still active. */
   toNs: Nanoseconds | null;
 }
 
@@ -16,13 +16,13 @@ export interface StripScene {
   size: Size;
   fromNs: Nanoseconds;
   toNs: Nanoseconds;
-  /** The cursor; open bands end here. */
+  /** The cursor position. The bands of faults that are still active end here. */
   atNs: Nanoseconds;
   series: OperationSeries;
   bands: readonly FaultBand[];
 }
 
-/** Two lines over one time axis: throughput above, the 99th percentile below; broken stretches as bands behind both. */
+/** Draws throughput above p99 latency on a shared time axis, with faults as background bands. */
 export function drawStrip(context: CanvasRenderingContext2D, scene: StripScene, tokens: Tokens): void {
   const { size, series } = scene;
   const { colour, rem } = tokens;
@@ -32,7 +32,7 @@ export function drawStrip(context: CanvasRenderingContext2D, scene: StripScene, 
   const track = size.height / 2;
   const pad = 0.25 * rem;
   const labels = scene.bands.length > 0 ? 0.875 * rem : 0;
-  // By its root, or the burst after an outage would make the usual rate look like none.
+  // Use a square-root scale, so that the burst after an outage does not flatten the normal rate.
   const rates = series.perSecond.map((point) => ({ ...point, y: Math.sqrt(point.y ?? 0) }));
   drawLine(context, rates, x, { top: pad + labels, bottom: track - pad }, tokens.curve(1));
   drawLine(context, series.p99, x, { top: track + pad, bottom: size.height - pad }, tokens.curve(2));
@@ -85,7 +85,7 @@ function drawBands(
   let labelFrom = -Infinity;
   for (const band of seen) {
     if (band.left < labelFrom) continue;
-    // Faults that begin under this label get none of their own.
+    // Faults that start under this label are counted in it instead of getting their own.
     const endsAt = band.left + context.measureText(band.label).width + rem;
     const others = seen.filter(({ left }) => left >= band.left && left < endsAt).length - 1;
     const label = others > 0 ? `${band.label}, and ${others} more` : band.label;
@@ -94,7 +94,7 @@ function drawBands(
   }
 }
 
-/** A null value interrupts the line: there was nothing to measure. */
+/** Draws a series. A null value means that there was no data, and leaves a gap in the line. */
 function drawLine(
   context: CanvasRenderingContext2D,
   points: readonly TimePoint[],
