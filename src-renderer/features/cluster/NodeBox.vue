@@ -67,7 +67,7 @@ const LINE_LENGTH = 16;
  * already gives its role.
  */
 const line = computed(() => {
-  if (props.form === 'mini' && props.cutOff) return { word: 'cut off', detail: '' };
+  if (props.form === 'mini' && props.cutOff) return { word: 'no quorum', detail: '' };
   if (props.form === 'mini' || standing.value !== null) return { word: word.value, detail: '' };
   if (`${word.value} ${detail.value}`.length <= LINE_LENGTH)
     return { word: word.value, detail: detail.value };

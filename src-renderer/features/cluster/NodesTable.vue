@@ -61,7 +61,7 @@ const links = computed(() => {
         <tr>
           <th scope="col">Node</th>
           <th scope="col">Role</th>
-          <th scope="col">Part</th>
+          <th scope="col">Membership</th>
           <th scope="col" class="text-right">{{ capital(run.words.term) }}</th>
           <th scope="col">{{ capital(run.words.vote) }}</th>
           <th scope="col">{{ run.words.isLed ? 'Leader' : 'Own ballot' }}</th>
@@ -111,7 +111,7 @@ const links = computed(() => {
       <thead>
         <tr>
           <th scope="col">Link</th>
-          <th scope="col" class="text-right">Messages a second</th>
+          <th scope="col" class="text-right">Messages per second</th>
           <th scope="col">Faults</th>
           <th scope="col" class="text-right">Held</th>
         </tr>

@@ -152,8 +152,8 @@ function go(detail: EventDetail): void {
 <template>
   <InspectorSection title="Events">
     <p v-if="events.length === 0" class="text-t2">
-      {{ run.words.isLed ? 'Elections, members' : 'Who was outbid' }}, snapshots, faults and processes stand
-      here as they happen.
+      {{ run.words.isLed ? 'Elections, membership changes' : 'Preempted ballots' }}, snapshots, faults and
+      process events appear here as they happen.
     </p>
     <ol v-else>
       <li v-for="detail in events" :key="detail.id">

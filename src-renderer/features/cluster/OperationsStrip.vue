@@ -94,7 +94,7 @@ onMounted(draw);
       class="h-26 min-w-0 flex-1 overflow-auto"
       tabindex="0"
       role="region"
-      aria-label="Client operations by quarter second"
+      aria-label="Client operations in 250 ms intervals"
     >
       <table class="table-plain">
         <thead>
@@ -117,7 +117,7 @@ onMounted(draw);
             <td class="text-right">{{ bucket.p99Ms === null ? '—' : milliseconds(bucket.p99Ms) }}</td>
           </tr>
           <tr v-if="rows.length === 0">
-            <td colspan="6" class="text-t2">No client called in these 30 s.</td>
+            <td colspan="6" class="text-t2">No client operations in these 30 s.</td>
           </tr>
         </tbody>
       </table>
@@ -129,7 +129,7 @@ onMounted(draw);
       type="button"
       class="button button-bare m-1 h-7 text-t2"
       :aria-pressed="asTable"
-      title="As a table"
+      title="Show as table"
       aria-label="Client operations as a table"
       @click="asTable = !asTable"
     >

@@ -244,7 +244,7 @@ onUnmounted(() => cancelAnimationFrame(frame));
       class="pointer-events-none absolute inset-0 h-full w-full"
       aria-hidden="true"
     ></canvas>
-    <div role="group" aria-label="Nodes of the cluster">
+    <div role="group" aria-label="Cluster nodes">
       <NodeBox
         v-for="(node, at) in nodes"
         :key="node.id"

@@ -25,7 +25,9 @@ const other = computed(() => {
   if (perSecond.value !== undefined) return `${perSecond.value}/s`;
   return counted(clients.value, 'client');
 });
-const reason = computed(() => (typeof control.ready === 'string' ? `Not now: ${control.ready}` : undefined));
+const reason = computed(() =>
+  typeof control.ready === 'string' ? `Unavailable: ${control.ready}` : undefined,
+);
 </script>
 
 <template>

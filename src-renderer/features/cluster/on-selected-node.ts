@@ -27,7 +27,7 @@ export function onSelectedNode(
     when: () => {
       if (control.ready !== true) return control.ready;
       const node = selected();
-      if (!node) return 'select a node first, with a key from 1 to 9.';
+      if (!node) return 'select a node first (keys 1 to 9).';
       return refuse(node) ?? true;
     },
     run: () => {

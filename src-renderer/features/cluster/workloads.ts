@@ -9,13 +9,13 @@ export interface WorkloadChoice {
 }
 
 export const WORKLOADS: readonly WorkloadChoice[] = [
-  { id: '0', label: 'Off', title: 'Workload off', workload: { clients: 0 } },
+  { id: '0', label: 'Off', title: 'Turn off the workload', workload: { clients: 0 } },
   {
     id: 'steady',
     label: '50/s',
-    title: 'Workload of 50 writes a second',
+    title: 'Set workload to 50 writes per second',
     workload: { clients: 8, perSecond: 50 },
   },
-  { id: '8', label: '8 clients', title: 'Workload of 8 clients', workload: { clients: 8 } },
-  { id: '64', label: '64', title: 'Workload of 64 clients', workload: { clients: 64 } },
+  { id: '8', label: '8 clients', title: 'Set workload to 8 clients', workload: { clients: 8 } },
+  { id: '64', label: '64', title: 'Set workload to 64 clients', workload: { clients: 64 } },
 ];

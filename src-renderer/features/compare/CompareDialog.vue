@@ -74,7 +74,7 @@ function choose(id: unknown): void {
               >
             </ListboxItem>
             <ListboxItem v-if="rows.length === 0" value="" class="menu-item text-t2"
-              >There is no other run here. Open its trace first.</ListboxItem
+              >There are no other runs. Open another trace first.</ListboxItem
             >
           </ListboxContent>
         </ListboxRoot>

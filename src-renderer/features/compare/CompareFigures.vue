@@ -26,15 +26,15 @@ const moment = (parting: Parting, side: 'a' | 'b'): string => {
 </script>
 
 <template>
-  <InspectorSection title="Figures">
+  <InspectorSection title="Metrics">
     <p v-for="sentence in untold" :key="sentence" class="mb-2 wrap-anywhere text-fault" role="alert">
       {{ sentence }}
     </p>
-    <p class="mb-2 text-t3">One run each: a part of every difference is chance.</p>
+    <p class="mb-2 text-t3">These are single runs, so part of each difference is random variation.</p>
     <table class="table-plain [&_td]:!px-1 [&_th]:!px-1" data-testid="figures">
       <thead>
         <tr>
-          <th scope="col"><span class="sr-only">figure</span></th>
+          <th scope="col"><span class="sr-only">Metric</span></th>
           <th scope="col" class="text-right">A</th>
           <th scope="col" class="text-right">B</th>
           <th scope="col" class="text-right">B − A</th>
@@ -66,7 +66,7 @@ const moment = (parting: Parting, side: 'a' | 'b'): string => {
       </tbody>
     </table>
   </InspectorSection>
-  <InspectorSection v-if="divergence" title="Where each node’s course parts">
+  <InspectorSection v-if="divergence" title="First difference on each node">
     <ul>
       <li v-for="parting in divergence.partings" :key="parting.source" class="mb-2">
         <button
@@ -75,7 +75,7 @@ const moment = (parting: Parting, side: 'a' | 'b'): string => {
           @click="emit('show', parting)"
         >
           <span class="font-semibold">{{ parting.source }}</span>
-          <span class="text-t2"> after {{ parting.same.toLocaleString('en') }} equal steps</span>
+          <span class="text-t2"> after {{ parting.same.toLocaleString('en') }} identical steps</span>
           <span class="block wrap-anywhere"
             ><span class="mono text-t3">A {{ moment(parting, 'a') }}</span> {{ parting.a?.text ?? '' }}</span
           >

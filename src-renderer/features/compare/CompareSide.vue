@@ -137,7 +137,7 @@ function lead(): void {
       <h2 class="min-w-0 truncate font-semibold" :title="title">{{ title }}</h2>
       <span class="shrink-0 text-t2">{{ protocolName(run.protocol) }}</span>
       <span class="hidden shrink-0 text-t3 min-[1200px]:inline">{{ wallClock(startedAt) }}</span>
-      <span v-if="isActive" class="sr-only">, leads</span>
+      <span v-if="isActive" class="sr-only">, active</span>
       <label class="ml-auto flex min-w-0 items-center gap-1.5 text-t2">
         <span class="shrink-0">aligned at</span>
         <select v-model="key" class="field !min-h-6 w-64 min-w-24 text-t1" :aria-label="`Align ${letter} at`">
@@ -145,9 +145,9 @@ function lead(): void {
             {{ choiceText(choice) }}
           </option>
           <option v-if="key.startsWith('at:')" :value="key">
-            {{ choiceText({ key, atNs: compare.alignNs[side], what: 'a moment', lostLeader: false }) }}
+            {{ choiceText({ key, atNs: compare.alignNs[side], what: 'custom time', lostLeader: false }) }}
           </option>
-          <option value="cursor">the cursor’s moment</option>
+          <option value="cursor">the cursor position</option>
         </select>
       </label>
     </header>
@@ -165,7 +165,7 @@ function lead(): void {
     </div>
     <Teleport v-if="inspector && isActive && compare.panel === 'selected'" :to="inspector">
       <MomentInspector
-        hint="Press a message, a bar, an election or a fault in either timeline, or step with the arrow keys: what it is and why it happened is told here."
+        hint="To see what happened and why, click a message, bar, election or fault in either timeline, or step with the arrow keys."
       />
     </Teleport>
   </section>

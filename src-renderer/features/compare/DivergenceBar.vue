@@ -18,9 +18,9 @@ const props = defineProps<{
 const words = computed(() => {
   if (props.unlike !== null) return props.unlike;
   if (props.searched !== null)
-    return `Looking for the first difference: ${count(props.searched)} steps are equal so far.`;
+    return `Searching for the first difference: ${count(props.searched)} identical steps so far.`;
   if (props.divergence) return describeParting(props.divergence.first, { a: 'A', b: 'B' });
-  return props.ready ? 'The runs do not differ in what is compared.' : '';
+  return props.ready ? 'No differences found in the compared events.' : '';
 });
 </script>
 
@@ -28,11 +28,11 @@ const words = computed(() => {
   <div class="flex min-h-9 shrink-0 items-center gap-3 border-b border-line px-3.5 py-1">
     <p class="line-clamp-2 min-w-0 flex-1" role="status" :title="words" data-testid="divergence">
       <span v-if="divergence" class="font-semibold text-violation"
-        >First difference, {{ divergence.first.source }}.
+        >First difference ({{ divergence.first.source }}):
       </span>
       <span>{{ words }}</span>
       <span v-if="gaps && !unlike" class="text-fault">
-        A recording has gaps: what is missing counts as different.</span
+        One recording has gaps. Missing events count as differences.</span
       >
     </p>
     <CommandButton v-if="divergence" command="compare.difference" class="shrink-0">Show</CommandButton>

@@ -49,7 +49,7 @@ export function alignmentChoices({ elections, faults, bookmarks, info }: Alignab
       choice(
         `election:${row.number}`,
         row.startedNs,
-        `election of ${row.leader}, ${words.named(row.term)}, begins`,
+        `start of the election of ${row.leader}, ${words.named(row.term)}`,
       ),
     ),
     ...bookmarks.map((row) => choice(`bookmark:${row.id}`, row.atNs, `bookmark “${row.title}”`)),

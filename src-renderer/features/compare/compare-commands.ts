@@ -23,9 +23,11 @@ export function compareCommands(): CommandDefinition[] {
       when: () => {
         if (connection.state === 'lost') return 'the connection to the lab is lost.';
         if (twoChosen()) return true;
-        if (view.name === 'home' && compare.chosen.length === 1) return 'choose a second run, too.';
-        if (!run.runId) return 'open a run first, or choose two on Home.';
-        return runs.runs.length > 1 ? true : 'there is no other run here; open its trace first.';
+        if (view.name === 'home' && compare.chosen.length === 1) return 'select a second run.';
+        if (!run.runId) return 'open a run first, or select two runs on Home.';
+        return runs.runs.length > 1
+          ? true
+          : 'there is no other run to compare with. Open another trace first.';
       },
       run: () => {
         const [a, b] = compare.chosen;
@@ -58,17 +60,17 @@ export function comparisonCommands(
   return [
     command('zoom-in', 'zoom in', ['+', '='], () => leading()?.zoom(ZOOM_IN)),
     command('zoom-out', 'zoom out', ['-'], () => leading()?.zoom(1 / ZOOM_IN)),
-    command('fit', 'show the whole run that leads', ['0'], () => leading()?.fit()),
-    command('pan-earlier', 'look earlier', ['A'], () => leading()?.pan(-PAN_SHARE)),
-    command('pan-later', 'look later', ['D'], () => leading()?.pan(PAN_SHARE)),
-    command('lead', 'lead with the other run', ['B'], () => {
+    command('fit', 'fit the active run', ['0'], () => leading()?.fit()),
+    command('pan-earlier', 'pan left', ['A'], () => leading()?.pan(-PAN_SHARE)),
+    command('pan-later', 'pan right', ['D'], () => leading()?.pan(PAN_SHARE)),
+    command('lead', 'switch the active run', ['B'], () => {
       compare.active = compare.active === 'a' ? 'b' : 'a';
     }),
     {
       ...command('difference', 'go to the first difference', ['X'], show),
       when: () => unlike() ?? true,
     },
-    command('panel', 'figures, or what is selected', ['T'], () => {
+    command('panel', 'switch between metrics and selection', ['T'], () => {
       compare.panel = compare.panel === 'figures' ? 'selected' : 'figures';
     }),
   ];

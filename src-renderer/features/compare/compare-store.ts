@@ -50,7 +50,7 @@ export const useCompareStore = ofTheWindow(
 
     /** Opens the Compare view with runs `a` and `b`. */
     async function start(a: RunId, b: RunId): Promise<void> {
-      if (a === b) throw new Error('A run cannot be compared with itself; choose another.');
+      if (a === b) throw new Error('A run cannot be compared with itself. Choose a different run.');
       dialogOpen.value = false;
       chosen.value = [];
       other.forget();

@@ -60,7 +60,7 @@ export function useComparedRuns(
   const unlike = computed(() => {
     const [a, b] = [both.value?.a.info.protocol, both.value?.b.info.protocol];
     if (a === undefined || b === undefined || a === b) return null;
-    return `${protocolName(a)} and ${protocolName(b)} have no first difference: their nodes do other things from the first message on.`;
+    return `These runs use different protocols (${protocolName(a)} and ${protocolName(b)}), so they cannot be compared event by event.`;
   });
   let asking = 0;
   let searching = 0;
@@ -112,7 +112,9 @@ export function useComparedRuns(
     const problems: string[] = [];
     const of = (side: Side): Promise<RunCosts | null> =>
       queryTrace(bridge, ids[side], 'costs', {}).catch((cause: unknown) => {
-        problems.push(`What agreement cost run ${side.toUpperCase()} is not known: ${sentenceOf(cause)}`);
+        problems.push(
+          `Could not compute the cost metrics of run ${side.toUpperCase()}: ${sentenceOf(cause)}`,
+        );
         return null;
       });
     const [a, b] = await Promise.all([of('a'), of('b')]);
