@@ -20,7 +20,7 @@ workload:
   clients: 2
 
 steps:
-  # With the bridge as its leader a cluster would notice nothing.
+  # If the bridge were the leader, the partition would have no effect.
   - transfer: n1
   - after: 500ms
     partition: { bridge: n3 }

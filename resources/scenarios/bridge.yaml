@@ -20,7 +20,7 @@ workload:
   clients: 2
 
 steps:
-  # With the bridge as its leader a cluster would notice nothing.
+  # If the bridge were the leader, the partition would have no effect.
   - transfer: n1
   - after: 500ms
     partition: { bridge: n3 }
@@ -33,7 +33,7 @@ steps:
   - end: run
 
 expect:
-  # Until the bridge itself happens to be elected, which everybody hears.
+  # The changes stop if the bridge itself is elected, because it reaches every node.
   - leaderChanges: { atLeast: 1, during: bridge }
   - acknowledgedWritesLost: 0
   - noFinding: true

@@ -12,16 +12,17 @@ cluster:
   protocol: basic-paxos
   profile: raft-paper
   options:
-    # Who is outbid tries again at once.
+    # A preempted proposer retries immediately.
     backOffMs: 0
 
-# A busy machine may take its time.
+# Allows for a busy machine.
 patience: 20s
 
 steps:
-  # So slow that the two are in step with each other.
+  # The links are slow enough to keep the two proposers in lockstep.
   - delay: { on: all, by: 10ms }
-  # A busy machine may keep one of them long enough for the other to finish by chance; so nothing is accepted until they are told to wait.
+  # A busy machine could stall one proposer long enough for the other to finish, so hold all Accept messages
+  # until backoff is on.
   - hold: { on: all, messages: Accept }
     as: door
   - parallel:

@@ -14,12 +14,13 @@ cluster:
   awaitLeader: false
   options:
     electionTimeoutMs: { min: 600000, max: 600000 }
-    # Entries as in the figure: no empty one at the start of a term, and none sent again under another leader.
+    # To match the figure, there is no no-op at the start of a term, and clients do not retry under a new
+    # leader.
     termStartNoOp: false
     clientSessions: false
 
 steps:
-  # Term 1: three entries that everybody has.
+  # Term 1: three entries that reach every node.
   - campaign: n1
   - wait: n1 is leader
   - put: { key: a, value: 1, node: n1, outcome: ok }
@@ -27,7 +28,7 @@ steps:
   - put: { key: c, value: 1, node: n1, outcome: ok }
   - wait: entry 3 durable everywhere
 
-  # (f) leads terms 2 and 3, and nobody hears its appends.
+  # (f) is the leader of terms 2 and 3, but its entries reach no other node.
   - loss: { on: from n7, messages: AppendEntries, share: 100% }
     as: mute-f
   - campaign: n7
@@ -50,7 +51,7 @@ steps:
   - wait: entry 11 durable on n7
   - kill: n7
 
-  # (e) leads term 4. (b) hears of its first entry alone, and nobody of the last two.
+  # (e) is the leader of term 4. (b) receives only its first entry, and no node receives the last two.
   - campaign: n6
   - wait: n6 is leader
   - put: { key: d, value: 4, node: n6, outcome: ok }
@@ -70,7 +71,7 @@ steps:
   - wait: entry 7 durable on n6
   - kill: n6
 
-  # n1 leads term 5.
+  # n1 is the leader of term 5.
   - campaign: n1
   - wait: n1 is leader
   - put: { key: g, value: 5, node: n1, outcome: ok }
@@ -79,7 +80,7 @@ steps:
   - wait: entry 7 durable on n4
   - wait: entry 7 durable on n5
 
-  # (c) leads term 6: (a) lacks its third entry, and nobody has its fourth.
+  # (c) is the leader of term 6. (a) misses its third entry, and no node receives its fourth.
   - campaign: n4
   - wait: n4 is leader
   - put: { key: i, value: 6, node: n4, outcome: ok }
@@ -97,7 +98,7 @@ steps:
   - wait: entry 11 durable on n4
   - kill: n4
 
-  # (d) leads term 7, with the votes of (a), (b) and n1, and nobody has its entries.
+  # (d) wins term 7 with the votes of (a), (b) and n1. Its entries reach no other node.
   - loss: { on: from n5, messages: AppendEntries, share: 100% }
     as: mute-d
   - restart: n2
@@ -111,7 +112,8 @@ steps:
   - wait: entry 12 durable on n5
   - kill: n5
 
-  # The figure. What (d) had sent is lost before the doors are open again.
+  # The logs now match the figure. Wait until the messages from (d) have been dropped before healing the
+  # links.
   - after: 200ms
     heal: all
   - wait: n7 is up
@@ -124,7 +126,7 @@ steps:
       - log: { node: n6, terms: [1, 1, 1, 4, 4, 4, 4] }
       - log: { node: n7, terms: [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3] }
 
-  # The leader at the top comes to power.
+  # The leader at the top of the figure is elected.
   - after: 1s
     campaign: n1
   - wait: n1 is leader

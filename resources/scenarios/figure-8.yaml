@@ -23,7 +23,7 @@ steps:
   - put: { key: x, value: 1, node: n1, outcome: ok }
   - wait: entry 1 durable everywhere
 
-  # (a) n1 leads term 2; its entry reaches n2 alone.
+  # (a) n1 is the leader of term 2. Its entry reaches only n2.
   - kill: n1
   - restart: n1
   - wait: n1 is connected
@@ -34,7 +34,7 @@ steps:
   - put: { key: x, value: 2, node: n1, awaited: false }
   - wait: entry 2 durable on n1
   - wait: 1 message held on n2
-  # Heartbeats are held as well: everything that waits is let in until the entry is there.
+  # Heartbeats are held too, so release all held messages until the entry has arrived.
   - repeat:
       times: 3
       every: 200ms
@@ -42,9 +42,9 @@ steps:
         - release: { on: n2 }
   - wait: entry 2 durable on n2
 
-  # (b) n1 dies; n5 leads term 3 by the votes of n3 and n4, and appends another entry.
+  # (b) n1 crashes. n5 wins term 3 with the votes of n3 and n4, and appends a different entry.
   - kill: n1
-  # What it had sent is still under way.
+  # Messages that n1 sent are still in flight.
   - after: 200ms
     release: { on: n2, how: drop }
   - release: { on: n3, how: drop }
@@ -64,13 +64,13 @@ steps:
   - release: { on: n4, how: drop }
   - heal: door
 
-  # (c) n1 comes back and leads term 4; its old entry reaches n3: three of five have it.
+  # (c) n1 restarts and wins term 4. Its old entry reaches n3, so three of five nodes have it.
   - restart: n1
   - wait: n1 is up
   - hold: { on: [n1>n4, n1>n5], messages: AppendEntries }
     as: door
   - wait: n1 is connected
-  # The vote of term 3 is given already.
+  # The votes of term 3 have already been cast, so n1 needs two attempts.
   - campaign: n1
   - wait: term 3 reached on n1
   - campaign: n1
@@ -83,7 +83,7 @@ steps:
       - log: { node: n3, terms: [1, 2] }
       - that: entry 2 not committed
 
-  # (d) n1 dies; n5 leads term 5 and overwrites what stood on a majority.
+  # (d) n1 crashes. n5 wins term 5 and overwrites the entry that a majority had stored.
   - kill: n1
   - after: 200ms
     release: { on: n4, how: drop }

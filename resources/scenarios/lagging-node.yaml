@@ -12,7 +12,7 @@ cluster:
   profile: raft-paper
   awaitLeader: false
   options:
-    # Nobody stands unless a step says so.
+    # Election timers are effectively off, so only the steps start elections.
     electionTimeoutMs: { min: 600000, max: 600000 }
 
 steps:
@@ -36,7 +36,7 @@ steps:
       - { that: n3 is leader, under: paxos }
       - { noLeader: 1s, under: raft }
 
-  # Whoever hears no leader stands now. Under Paxos everybody hears n3.
+  # Any node without a leader now times out. In Paxos, all nodes already follow n3.
   - options: { electionTimeoutMs: { min: 1000, max: 1500 } }
   - wait: a leader
   - expect:

@@ -16,7 +16,7 @@ workload:
   keys: 100
   valueBytes: 128
 
-# Each step waits for the one before it; the first counts from the moment the cluster has a leader.
+# Each step waits for the previous one. The first delay starts when the cluster has a leader.
 steps:
   - after: 2s
     kill: leader

@@ -22,7 +22,7 @@ steps:
   - clockDrift: { node: $old, rate: 0.1 }
     as: drift
   - get: { key: colour, node: $old, read: lease, value: red, answer: current }
-  # Its heartbeats now come a second apart, which nobody else bears for long.
+  # Its heartbeats are now one second apart, so the followers will time out soon.
   - after: 100ms
     partition: { isolate: $old }
     as: cut

@@ -11,7 +11,7 @@ cluster:
   nodes: 3
   profile: raft-paper
 
-# A busy machine may take its time.
+# Allows for a busy machine.
 patience: 20s
 
 steps:

@@ -14,7 +14,7 @@ cluster:
     electionTimeoutMs: { min: 400, max: 800 }
     heartbeatMs: 80
     reads: lease
-    # Whoever was away comes back to a log that begins later, and gets a snapshot in many pieces.
+    # A node that was down finds the leader's log compacted, and receives a snapshot in many chunks.
     snapshotEveryEntries: 200
     snapshotKeepEntries: 20
     snapshotChunkBytes: 4096
@@ -22,7 +22,7 @@ cluster:
 
 workload:
   clients: 10
-  # As fast as they can, they leave a small machine no time to bring newcomers up to date.
+  # Without a rate limit, a small machine has no capacity left for new nodes to catch up.
   perSecond: 200
   keys: 50
   valueBytes: 100

@@ -11,7 +11,7 @@ description: >-
 cluster:
   nodes: 5
   profile: etcd
-  # Reads from the leader's lease, and snapshots so often that logs begin anew all the time.
+  # Lease reads, and snapshots so frequent that logs are compacted constantly.
   options:
     reads: lease
     snapshotEveryEntries: 400
@@ -19,13 +19,13 @@ cluster:
 
 workload:
   clients: 12
-  # As fast as they can, they leave a small machine no time to bring newcomers up to date.
+  # Without a rate limit, a small machine has no capacity left for new nodes to catch up.
   perSecond: 400
   keys: 200
   valueBytes: 128
   readRatio: 0.3
 
-# A change of membership is done once it is committed; whoever is promoted has caught up first.
+# A membership step finishes when the change is committed. A learner catches up before it is promoted.
 steps:
   - wait: { operations: 500 }
   - add: [{ node: n6, as: learner }, { node: n7, as: learner }]
@@ -33,7 +33,7 @@ steps:
   - promote: [n6, n7]
   - transfer: follower
   - wait: { operations: 300 }
-  # It may be the one already; now it certainly is.
+  # Makes sure that n2 is the leader; it may be already.
   - transfer: n2
   - remove: [n1, n2]
   - wait: { leader: any }

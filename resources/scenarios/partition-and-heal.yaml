@@ -24,7 +24,7 @@ steps:
     let: { $old: leader, $companion: follower }
   - partition: { groups: [[$old, $companion], [rest]] }
     as: cut
-  # What reaches the old leader now cannot be committed.
+  # The old leader cannot commit this write.
   - put: { key: split, value: minority, node: $old, awaited: false }
   - when: leader elected
     after: 1s

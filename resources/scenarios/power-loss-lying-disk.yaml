@@ -17,7 +17,7 @@ workload:
 steps:
   - lyingDisk: all
   - wait: { operations: 300 }
-  # Each goes at its next commit, the last one when it stands for election.
+  # Each node loses power at its next disk commit. For the last node, that is when it starts an election.
   - powerLoss: { node: all, kept: 0 }
   - wait: n1 is down
   - wait: n2 is down

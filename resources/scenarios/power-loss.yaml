@@ -16,13 +16,13 @@ workload:
 
 steps:
   - wait: { operations: 200 }
-  # Half of the bytes that it had not synced stay.
+  # Half of the unsynced bytes survive.
   - powerLoss: { node: leader, kept: 0.5 }
     as: first
   - wait: 100 operations acknowledged
   - heal: first
   - wait: everybody is caught up
-  # Each goes at its next commit, the last one when it stands for election.
+  # Each node loses power at its next disk commit. For the last node, that is when it starts an election.
   - powerLoss: { node: all, kept: 0 }
   - wait: n1 is down
   - wait: n2 is down

@@ -13,11 +13,11 @@ cluster:
   options:
     snapshotEveryEntries: 200
     snapshotKeepEntries: 20
-    # A slow link must not look like a dead leader.
+    # A slow link must not look like a crashed leader.
     electionTimeoutMs: { min: 2000, max: 3000 }
     preVote: true
     checkQuorum: true
-    # Little is sent ahead of answers, so that what the follower lacks is not on its way already.
+    # Few messages are in flight, so the missing entries are not already queued on the link.
     maxInflightMessages: 4
 
 workload:

@@ -15,7 +15,7 @@ cluster:
     electionTimeoutMs: { min: 3000, max: 6000 }
 
 steps:
-  # Nobody's timer runs out before both campaign.
+  # Freeze the clocks so that no timer fires before both nodes are candidates.
   - clockFreeze: all
     as: ice
   - hold: { on: all, messages: RequestVote }

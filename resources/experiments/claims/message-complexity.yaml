@@ -28,12 +28,12 @@ experiments:
         paxos, everybody learns: { runs: paxos, options: { learning: everybody } }
         basic-paxos: { runs: basic-paxos, options: {} }
       servers: [3, 5, 7, 9]
-    # Where nothing is lost, all trials count the same.
+    # Without message loss, every trial gives the same count.
     trials: 2
     measures: [messagesPerCommand, messagesPerHeartbeat, bytesPerCommand, syncsPerCommand]
   rivals:
     scenario:
-      # A defeated server waits about as long as a message takes, which is too short.
+      # A preempted server backs off for about one message delay, which is too short.
       cluster: { nodes: <servers>, profile: raft-paper, protocol: basic-paxos, options: { backOffMs: 10 } }
       steps:
         - delay: { on: all, by: 10ms }

@@ -12,10 +12,10 @@ comment: The minority merges nothing. What it could not commit is thrown away, a
 experiments:
   split:
     scenario:
-      # Each write is tried once, so that the one to the minority does not find its way to the majority.
+      # Each write is attempted only once, so the write to the minority is not retried on the majority.
       cluster: { nodes: 5, profile: raft-paper, options: { clientSessions: false } }
       steps:
-        # So many that some find the majority: whoever asks one of the two waits in vain.
+        # Enough clients that some reach the majority. A client that contacts the minority gets no response.
         - workload: { clients: 16 }
         - wait: 20 operations acknowledged
         - let: { $old: leader, $companion: follower }

@@ -37,7 +37,8 @@ experiments:
         - restart: $slow
         - wait: $slow is caught up
         - end: run
-    # The follower that is left needs none; what counts is whether the leader still has the entries.
+    # A snapshot on the remaining follower has no effect. What matters is whether the leader still has the
+    # entries.
     grid: { from: { log: follower, snapshot: leader } }
     trials: 5
     measures: [catchUp]

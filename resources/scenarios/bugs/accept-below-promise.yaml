@@ -15,7 +15,7 @@ cluster:
   awaitLeader: false
   options:
     electionTimeoutMs: { min: 600000, max: 600000 }
-    # Nobody speaks unless a step makes them.
+    # Timers are effectively off, so only the steps cause messages.
     heartbeatMs: 300000
     clientSessions: false
 
@@ -32,7 +32,7 @@ steps:
   - put: { key: x, value: 2, node: n2, outcome: ok }
 
   - release: { on: n3 }
-  # What comes to n3 later is taken in later.
+  # Messages arrive in order, so once this step is done n3 has processed the released message.
   - put: { key: y, value: 2, node: n2, outcome: ok }
   - wait: slot 2 durable on n3
   - end: run

@@ -15,7 +15,7 @@ cluster:
   awaitLeader: false
   options:
     electionTimeoutMs: { min: 600000, max: 600000 }
-    # Nobody speaks unless a step makes them.
+    # Timers are effectively off, so only the steps cause messages.
     heartbeatMs: 300000
     clientSessions: false
 
@@ -29,14 +29,14 @@ steps:
   - put: { key: x, value: 1, node: n1, awaited: false }
   - wait: 1 message held on n3
 
-  # n1 promises, and tells n2 of its value. That one proposes it again.
+  # n1 promises and reports its value to n2, which proposes it again.
   - loss: { on: n2>n3, messages: Prepare, share: 100% }
   - campaign: n2
   - wait: n2 is leader
   - wait: slot 1 chosen on n2
 
   - release: { on: n3 }
-  # What comes to n3 later is taken in later.
+  # Messages arrive in order, so once this step is done n3 has processed the released message.
   - put: { key: y, value: 1, node: n2, outcome: ok }
   - wait: slot 2 durable on n3
   - end: run

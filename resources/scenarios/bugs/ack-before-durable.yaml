@@ -14,7 +14,7 @@ cluster:
   awaitLeader: false
   options:
     electionTimeoutMs: { min: 600000, max: 600000 }
-    # So that the write is the first entry with every protocol.
+    # With no initial no-op, the write is the first entry under every protocol.
     termStartNoOp: false
     clientSessions: false
 
@@ -23,11 +23,11 @@ steps:
     as: cut
   - campaign: n1
   - wait: n1 is leader
-  # It goes right after the next write to the disk, and takes that write with it.
+  # The node loses power right after its next disk write, and that write is lost.
   - powerLoss: { node: n2, kept: 0 }
   - put: { key: x, value: 1, node: n1, awaited: false }
   - wait: n2 is down
-  # n1 answers after it has taken in what n2 said.
+  # n1 answers this read only after it has processed the reply from n2.
   - get: { key: x, read: stale, node: n1 }
 
   - kill: n1

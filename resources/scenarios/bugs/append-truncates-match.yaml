@@ -14,7 +14,7 @@ cluster:
   awaitLeader: false
   options:
     electionTimeoutMs: { min: 600000, max: 600000 }
-    # Nobody speaks unless a step makes them.
+    # Timers are effectively off, so only the steps cause messages.
     heartbeatMs: 300000
     clientSessions: false
 
@@ -25,7 +25,7 @@ steps:
   - wait: n1 is leader
   - put: { key: x, value: 1, outcome: ok }
 
-  # Entries 3 and 4, each in a message of its own. What n2 answers waits before n1.
+  # Entries 3 and 4 are sent in separate messages. The replies from n2 are held at n1.
   - hold: { on: [n1>n2, n2>n1] }
     as: doors
   - put: { key: y, value: 1, awaited: false }
@@ -37,13 +37,13 @@ steps:
   - release: { on: n2, count: 1, newest: true }
   - wait: entry 4 durable on n2
 
-  # The copy of the first message.
+  # Deliver the duplicate of the first message.
   - release: { on: n2 }
   - wait: 3 messages held on n1
   - heal: doors
   - wait: entry 4 committed on n1
 
-  # n2 and n3 go on without n1.
+  # n2 and n3 continue without n1.
   - kill: n1
   - heal: cut
   - campaign: n2

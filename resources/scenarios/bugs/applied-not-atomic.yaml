@@ -14,7 +14,7 @@ cluster:
   awaitLeader: false
   options:
     electionTimeoutMs: { min: 600000, max: 600000 }
-    # So that the write is the first thing that there is to apply.
+    # With no initial no-op, the write is the first entry to apply.
     termStartNoOp: false
     clientSessions: false
 

@@ -15,7 +15,7 @@ cluster:
   awaitLeader: false
   options:
     electionTimeoutMs: { min: 600000, max: 600000 }
-    # Nobody speaks unless a step makes them.
+    # Timers are effectively off, so only the steps cause messages.
     heartbeatMs: 300000
     clientSessions: false
 
@@ -24,7 +24,7 @@ steps:
   - wait: n1 is leader
   - partition: { links: between n1 and n3 }
     as: cut
-  # It goes right after the next write to the disk, and takes that write with it.
+  # The node loses power right after its next disk write, and that write is lost.
   - powerLoss: { node: n1, kept: 0 }
   - put: { key: x, value: 1, node: n1, awaited: false }
   - wait: n1 is down

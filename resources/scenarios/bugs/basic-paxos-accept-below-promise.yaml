@@ -13,7 +13,7 @@ cluster:
   profile: raft-paper
   protocol: basic-paxos
   options:
-    # Nobody speaks unless a step makes them, or asks a second time.
+    # Timers are effectively off, so only the steps cause messages and nothing is retransmitted.
     heartbeatMs: 300000
     electionTimeoutMs: { min: 600000, max: 600000 }
     clientSessions: false
@@ -27,7 +27,7 @@ steps:
 
   - put: { key: x, value: 2, node: n2, outcome: ok }
   - release: { on: n3 }
-  # What comes to n3 later is taken in later.
+  # Messages arrive in order, so once this step is done n3 has processed the released message.
   - put: { key: y, value: 2, node: n2, outcome: ok }
   - wait: slot 2 durable on n3
   - end: run

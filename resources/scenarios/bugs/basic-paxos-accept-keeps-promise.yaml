@@ -13,7 +13,7 @@ cluster:
   profile: raft-paper
   protocol: basic-paxos
   options:
-    # Nobody speaks unless a step makes them, or asks a second time.
+    # Timers are effectively off, so only the steps cause messages and nothing is retransmitted.
     heartbeatMs: 300000
     electionTimeoutMs: { min: 600000, max: 600000 }
     clientSessions: false
@@ -23,16 +23,16 @@ steps:
   - hold: { on: n1>n3, messages: Accept }
   - put: { key: x, value: 1, node: n1, awaited: false }
   - wait: 1 message held on n3
-  # n1 is going to be outbid, and asks n2 alone when it tries again.
+  # n1 is about to be preempted. Its retry must reach only n2.
   - loss: { on: n1>n3, messages: Prepare, share: 100% }
 
-  # n1 promises, and tells n2 of its value. That one proposes it again, and its own in the next slot.
+  # n1 promises and reports its value to n2. n2 proposes that value again, and its own in the next slot.
   - loss: { on: n2>n3, messages: [Prepare, Chosen], share: 100% }
   - put: { key: x, value: 2, node: n2, outcome: ok }
   - wait: slot 1 durable on n3
 
   - release: { on: n3 }
-  # What comes to n3 later is taken in later.
+  # Messages arrive in order, so once this step is done n3 has processed the released message.
   - put: { key: y, value: 2, node: n2, outcome: ok }
   - wait: slot 3 durable on n3
   - end: run

@@ -12,7 +12,7 @@ cluster:
   profile: raft-paper
   protocol: basic-paxos
   options:
-    # Nobody speaks unless a step makes them, or asks a second time.
+    # Timers are effectively off, so only the steps cause messages and nothing is retransmitted.
     heartbeatMs: 300000
     electionTimeoutMs: { min: 600000, max: 600000 }
     clientSessions: false
@@ -22,11 +22,11 @@ steps:
   - hold: { on: n1>n2, messages: Accept }
   - put: { key: x, value: 1, node: n1, awaited: false }
   - wait: 1 message held on n2
-  # It goes right after the next write to the disk, and takes that write with it.
+  # The node loses power right after its next disk write, and that write is lost.
   - powerLoss: { node: n2, kept: 0 }
   - release: { on: n2 }
   - wait: n2 is down
-  # n1 answers after it has taken in what n2 said.
+  # n1 answers this read only after it has processed the reply from n2.
   - get: { key: x, read: stale, node: n1 }
   - end: run
 

@@ -13,7 +13,7 @@ cluster:
   profile: raft-paper
   protocol: basic-paxos
   options:
-    # Nobody speaks unless a step makes them, or asks a second time.
+    # Timers are effectively off, so only the steps cause messages and nothing is retransmitted.
     heartbeatMs: 300000
     electionTimeoutMs: { min: 600000, max: 600000 }
     clientSessions: false
@@ -24,7 +24,7 @@ steps:
   - hold: { on: n2>n1, messages: Promise }
   - put: { key: x, value: 1, node: n1, awaited: false }
   - wait: 1 message held on n1
-  # It goes right after the next write to the disk, and takes that write with it.
+  # The node loses power right after its next disk write, and that write is lost.
   - powerLoss: { node: n1, kept: 0 }
   - release: { on: n1 }
   - wait: n1 is down

@@ -19,15 +19,15 @@ cluster:
 
 steps:
   - partition: { links: between n1 and n3 }
-  # What n3 proposes by the promise of n2 would come to it before the older proposal.
+  # Otherwise the proposal from n3 would reach n2 before the older one.
   - loss: { on: n3>n2, messages: Accept, share: 100% }
   - hold: { on: n2>n1, messages: Promise }
   - put: { key: x, value: 1, node: n1, awaited: false }
-  # n1 asks again, and by then the promise is on disk. From now on nobody does.
+  # By the time n1 retransmits, the promise is on disk. Then retransmission is turned off.
   - wait: 2 messages held on n1
   - options: { heartbeatMs: 300000 }
 
-  # It goes right after the next write to the disk, and takes that write with it.
+  # The node loses power right after its next disk write, and that write is lost.
   - powerLoss: { node: n2, kept: 0 }
   - put: { key: x, value: 3, node: n3, awaited: false }
   - wait: n2 is down
