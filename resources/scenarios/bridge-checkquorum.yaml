@@ -4,9 +4,10 @@ version: 1
 title: Bridge partition, with CheckQuorum
 group: Partitions
 description: >-
-  Two halves hear each other only through n3, which hears everybody. In Cloudflare's outage of 2 November 2020 the three members of an etcd
-  cluster were cut off in this way. With CheckQuorum the bridge, which hears a leader, gives its vote to nobody else: the half without a
-  leader waits, and writes go on.
+  Two halves of the cluster can communicate only through n3, which reaches every node. The three members of an
+  etcd cluster were partitioned this way in Cloudflare's outage of 2 November 2020. With CheckQuorum, n3 does
+  not vote for another candidate while it receives heartbeats. The half without a leader waits, and writes
+  continue.
 
 cluster:
   nodes: 5

@@ -4,9 +4,10 @@ version: 1
 title: Bridge partition, without CheckQuorum
 group: Partitions
 description: >-
-  Two halves hear each other only through n3, which hears everybody. In Cloudflare's outage of 2 November 2020 the three members of an etcd
-  cluster were cut off in this way. Whichever half has no leader elects one, with the bridge's vote; the other leader hears of the higher
-  term and steps down, and its half begins anew. Look for terms that rise and rise, and for writes that go through in between.
+  Two halves of the cluster can communicate only through n3, which reaches every node. The three members of an
+  etcd cluster were partitioned this way in Cloudflare's outage of 2 November 2020. The half without a leader
+  elects one with the vote of n3. The other leader sees the higher term and steps down, and then its half does
+  the same. Watch the term keep rising, with some writes succeeding between elections.
 
 cluster:
   nodes: 5

@@ -4,7 +4,8 @@ version: 1
 title: Disruptive server, with PreVote
 group: Elections
 description: >-
-  A follower is cut off for three seconds and stands for election again and again. With PreVote it asks first whether it could win, so that its term does not rise, and when it comes back nothing happens.
+  A follower is isolated for three seconds and times out repeatedly. With PreVote, it first asks whether it
+  could win, so its term does not increase and it rejoins without disrupting the leader.
 
 cluster:
   nodes: 3

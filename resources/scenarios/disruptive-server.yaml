@@ -4,7 +4,8 @@ version: 1
 title: Disruptive server, without PreVote
 group: Elections
 description: >-
-  A follower is cut off for three seconds and stands for election again and again. When it comes back, its high term makes the leader step down, though nothing was wrong with it. The scenario beside it shows how PreVote prevents that.
+  A follower is isolated for three seconds and starts one election after another. When it rejoins, its higher
+  term forces a healthy leader to step down. The scenario with PreVote shows how to prevent this.
 
 cluster:
   nodes: 3

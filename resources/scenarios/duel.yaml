@@ -1,11 +1,12 @@
 # yaml-language-server: $schema=../schemas/scenario.schema.json
 format: quorum-lab/scenario
 version: 1
-title: Two proposers outbid each other
+title: Duelling proposers
 group: Ballots
 description: >-
-  In basic Paxos every node proposes. n1 and n2 want the same slot at the same time, and each outbids the other before its value is chosen. That could
-  go on for ever. Then they are told to wait after a defeat: one waits, the other finishes, and both writes are acknowledged. Look at the Timeline.
+  In basic Paxos, every node can propose. n1 and n2 compete for the same slot, and each preempts the other
+  before a value is chosen. This livelock could last forever. Then random backoff is turned on: one proposer
+  waits, the other finishes, and both writes are acknowledged. Watch the ballots in the Timeline.
 
 cluster:
   nodes: 3

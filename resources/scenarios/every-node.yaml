@@ -4,8 +4,9 @@ version: 1
 title: Clients write through every node
 group: Ballots
 description: >-
-  Basic Paxos has no leader. Three clients write, each through a node of its own, and every node proposes for its client. They often want the same slot: one
-  wins it, and the others wait a little and take the next. n3 dies, and nobody has to be elected before the others go on.
+  Basic Paxos has no leader. Three clients write, each through its own node, and every node proposes for its
+  client. They often compete for the same slot: one wins, and the others back off and take the next slot. When
+  n3 crashes, the other nodes continue without an election.
 
 cluster:
   nodes: 3

@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../schemas/scenario.schema.json
 format: quorum-lab/scenario
 version: 1
-title: "The paper's Figure 7"
+title: Figure 7 of the Raft paper
 group: Logs
 description: >-
-  Seven logs as they stand in Figure 7 of the paper, made by hand: nobody ever times out, whoever is to lead campaigns, and appends are
-  lost where the figure wants them lost. Look at the logs before the last campaign: n1 is the leader at the top, n2 to n7 are (a) to (f).
-  Then n1 comes to power, and every log becomes like its own.
+  Builds the seven logs of Figure 7 step by step. Election timers are off, each leader is told to start its
+  election, and entries are dropped where the figure requires it. Look at the logs before the last election:
+  n1 is the leader at the top of the figure, and n2 to n7 are (a) to (f). Then n1 is elected, and all other
+  logs converge to its log.
 
 cluster:
   nodes: 7

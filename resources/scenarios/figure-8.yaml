@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../schemas/scenario.schema.json
 format: quorum-lab/scenario
 version: 1
-title: "The paper's Figure 8"
+title: Figure 8 of the Raft paper
 group: Logs
 description: >-
-  Why a leader commits no entry of an older term by counting replicas, played by hand with held messages. In (c) the entry of term 2
-  stands on three of five logs and is not committed; in (d) it is overwritten. `bugs/commit-old-term` shows what comes of a
-  leader that commits it all the same.
+  Shows why a leader must not commit an entry from an earlier term by counting replicas, using held messages
+  to control each step. In (c), the entry from term 2 is in three of five logs but is not committed. In (d),
+  it is overwritten. `bugs/commit-old-term` shows what happens if the leader commits it anyway.
 
 cluster:
   nodes: 5

@@ -1,11 +1,12 @@
 # yaml-language-server: $schema=../schemas/scenario.schema.json
 format: quorum-lab/scenario
 version: 1
-title: Full disk of the leader
+title: The leader's disk is full
 group: Disks
 description: >-
-  The leader's disk is full. A node that cannot write promises nothing: it says so and stops, and another one leads. When there is
-  room again it comes back on its own disk.
+  The leader runs out of disk space. A node that cannot write cannot guarantee anything, so it reports the
+  error and stops, and another node becomes the leader. When space is available again, it restarts from its
+  own disk.
 engines: [process]
 
 cluster:

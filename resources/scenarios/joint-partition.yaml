@@ -4,8 +4,9 @@ version: 1
 title: Joint consensus under a partition
 group: Membership
 description: >-
-  Two of five voters are being replaced, and the configuration is joint when the network parts: one side has a majority of the old voters,
-  the other one of the new. A joint decision needs both, so neither side decides anything. Look for writes that stop, and go on once it heals.
+  Two of five voters are being replaced, and the network is partitioned during the joint configuration. One
+  side has a majority of the old voters, and the other a majority of the new voters. Joint consensus needs
+  both, so neither side can commit. Watch writes stop, and resume when the partition heals.
 
 cluster:
   nodes: 5

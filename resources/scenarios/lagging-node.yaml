@@ -1,11 +1,12 @@
 # yaml-language-server: $schema=../schemas/scenario.schema.json
 format: quorum-lab/scenario
 version: 1
-title: A node that lags behind stands
+title: A lagging node starts an election
 group: Elections
 description: >-
-  n3 has missed what n1 and n2 decided. Then n1, the leader, dies, and n3 stands first. Under Raft it cannot win, because its log is too short, and n2
-  leads. Under Paxos it leads, and learns from n2 what it lacks. Run it with each protocol and compare.
+  n3 has missed the entries that n1 and n2 committed. Then the leader, n1, crashes, and n3 starts an election
+  first. In Raft it cannot win, because its log is too short, so n2 becomes the leader. In Paxos it wins and
+  fetches the missing entries from n2. Run the scenario with each protocol and compare.
 
 cluster:
   nodes: 3

@@ -4,8 +4,8 @@ version: 1
 title: Leader crash
 group: Elections
 description: >-
-  Eight clients write while the leader is killed and, two seconds later, started again. A new leader must be elected and
-  every acknowledged write must survive.
+  Eight clients write while the leader is killed and, two seconds later, restarted. The failover must elect a
+  new leader, and every acknowledged write must survive.
 
 cluster:
   nodes: 5

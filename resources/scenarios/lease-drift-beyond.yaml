@@ -1,10 +1,12 @@
 # yaml-language-server: $schema=../schemas/scenario.schema.json
 format: quorum-lab/scenario
 version: 1
-title: Lease reads and a clock far out of bound
+title: Lease reads with excessive clock drift
 group: Clients
 description: >-
-  The leader's clock runs ten times too slow, far beyond the bound that leases are reckoned with. Cut off, it believes in its lease when another leader has long been elected, and answers with what is not true any more. Look for the finding.
+  The leader's clock runs ten times too slowly, far beyond the drift that leases allow for. Once isolated, it
+  still trusts its lease long after another leader has been elected, and returns a stale value. Look for the
+  finding in Checks.
 
 cluster:
   nodes: 3

@@ -1,10 +1,12 @@
 # yaml-language-server: $schema=../schemas/scenario.schema.json
 format: quorum-lab/scenario
 version: 1
-title: Lease reads and a clock within its bound
+title: Lease reads with bounded clock drift
 group: Clients
 description: >-
-  A leader answers reads from its lease while its clock runs four percent slow, which is within the bound that leases are reckoned with. Cut off, it stops to answer before anybody else can lead, so that no read is old.
+  A leader serves reads under its lease while its clock runs 4% slow, which is within the drift that leases
+  allow for. Once isolated, it stops answering before any other node can become the leader, so no read is
+  stale.
 
 cluster:
   nodes: 3

@@ -4,8 +4,9 @@ version: 1
 title: Lost reply and retry
 group: Clients
 description: >-
-  The leader has applied a client's write and dies before it answers. The client asks the next leader again, under the same number, and
-  the state machine does not do it twice (dissertation §6.3): look for the entry that was skipped.
+  The leader applies a client's write and crashes before it replies. The client retries on the next leader
+  with the same sequence number, and the state machine does not apply the write twice (Raft dissertation
+  §6.3). Look for the entry that was skipped as a duplicate.
 
 cluster:
   nodes: 3

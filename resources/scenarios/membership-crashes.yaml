@@ -4,8 +4,8 @@ version: 1
 title: Membership with crashes
 group: Membership
 description: >-
-  Nodes join, become voters, go and come back on an empty disk while leaders are killed and paused around every change, one of them
-  in the middle of a joint configuration. Every acknowledged write must survive.
+  Nodes join, are promoted, leave, and return with empty disks. Leaders are killed or paused around every
+  change, once during a joint configuration. Every acknowledged write must survive.
 
 cluster:
   nodes: 5

@@ -4,9 +4,9 @@ version: 1
 title: Membership under load
 group: Membership
 description: >-
-  Twelve clients write and read while two nodes join as learners and become voters, the leadership is handed over, two of the first
-  voters, the leader among them, are removed, and logs are compacted. Every acknowledged write must survive, though most entries are
-  gone from every log by the end.
+  Twelve clients read and write while two nodes join as learners and are promoted, leadership is transferred,
+  two of the original voters (including the leader) are removed, and logs are compacted. Every acknowledged
+  write must survive, although most entries are no longer in any log at the end.
 
 cluster:
   nodes: 5

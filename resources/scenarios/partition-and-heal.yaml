@@ -1,11 +1,12 @@
 # yaml-language-server: $schema=../schemas/scenario.schema.json
 format: quorum-lab/scenario
 version: 1
-title: Partition of two and three
+title: Minority and majority partition
 group: Partitions
 description: >-
-  Five nodes are split into two and three, the leader among the two. Look for the minority, where nothing is committed any more, for
-  the new leader of the majority, which goes on, and for the entries that the old leader has to truncate once the partition heals.
+  Five nodes are partitioned into groups of two and three, with the leader in the minority. The minority can
+  no longer commit, while the majority elects a new leader and continues. When the partition heals, watch the
+  old leader truncate its uncommitted entries.
 
 cluster:
   nodes: 5

@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../schemas/scenario.schema.json
 format: quorum-lab/scenario
 version: 1
-title: Power loss, disks that lie
+title: Power loss with lying disks
 group: Disks
 description: >-
-  Every disk says that it has synced what it has not. When all machines lose power at once, writes that clients were told of are gone. Look for what was found.
+  Every disk reports a successful fsync before the data is durable. When all machines lose power at once,
+  acknowledged writes are lost. Look at the findings in Checks.
 
 cluster:
   nodes: 3

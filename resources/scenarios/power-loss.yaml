@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../schemas/scenario.schema.json
 format: quorum-lab/scenario
 version: 1
-title: Power loss, disks that sync
+title: Power loss with honest disks
 group: Disks
 description: >-
-  All three machines lose power under load, each right after a commit to its disk, and with it what they had not synced. Every acknowledged write had been synced, so none is lost.
+  All three machines lose power under load, each right after a disk commit, and lose any data that was not yet
+  synced. Every acknowledged write had been synced to disk, so none is lost.
 
 cluster:
   nodes: 3

@@ -4,9 +4,10 @@ version: 1
 title: Random faults
 group: Random
 description: >-
-  Forty seconds of faults drawn at random, all of which the protocol promises to survive, while eight clients read and write. Then one random
-  connected majority is left well, the rest is crashed, cut off, or reaches only some of it: there must be a commit, and then the leader
-  stays. The seed decides what is drawn. With --for 10m there is round after round of it.
+  Eight clients read and write during forty seconds of random faults, all of which the protocol must tolerate.
+  Then a random majority is left healthy and connected, while the other nodes are down, isolated or partly
+  connected. The majority must commit a write and keep a stable leader. The seed determines the faults. With
+  --for 10m, the cycle repeats for ten minutes.
 
 cluster:
   nodes: 5

@@ -4,8 +4,8 @@ version: 1
 title: Rolling restart
 group: Membership
 description: >-
-  One node after the other is stopped in order and started again, as for an upgrade; the leader hands over before it goes. Look for how
-  short the gaps in the writes are.
+  Each node in turn is shut down gracefully and restarted, as in an upgrade. The leader transfers leadership
+  before it stops. Notice how short the interruptions to writes are.
 
 cluster:
   nodes: 3

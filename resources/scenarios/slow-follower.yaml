@@ -4,8 +4,9 @@ version: 1
 title: Slow follower
 group: Logs
 description: >-
-  The way to one follower carries next to nothing while the others go on and compact their logs. When it is quick again, the entries
-  that it lacks are gone, and the leader sends a snapshot. Look for how the leader waits for nobody but a majority.
+  The link to one follower is throttled to almost nothing while the other nodes continue and compact their
+  logs. When the link recovers, the entries that the follower needs are gone, so the leader sends a snapshot.
+  Notice that the leader waits only for a majority.
 
 cluster:
   nodes: 3

@@ -4,8 +4,9 @@ version: 1
 title: Split vote
 group: Elections
 description: >-
-  Two of four nodes stand for election in the same term. Requests for votes are held and let in so that each gets one vote besides its
-  own: nobody wins the term. Look for how random timeouts settle it in a later one.
+  Two of four nodes start an election in the same term. Their vote requests are held, then delivered so that
+  each candidate gets one vote besides its own, and neither wins. Watch random election timeouts resolve the
+  tie in a later term.
 
 cluster:
   nodes: 4

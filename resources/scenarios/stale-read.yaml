@@ -4,8 +4,8 @@ version: 1
 title: Stale read
 group: Clients
 description: >-
-  The leader is cut off and does not know that there is another one. Whoever asks it for what it holds is told what was true a while ago;
-  whoever reads through the log is not.
+  The leader is isolated and does not know that it has been replaced. A local read from it returns a stale
+  value, whereas a read through the log returns the current one.
 
 cluster:
   nodes: 5

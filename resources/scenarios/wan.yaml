@@ -4,8 +4,8 @@ version: 1
 title: Three regions
 group: Partitions
 description: >-
-  Five nodes in Virginia, Ireland and Tokyo, with the delays measured between these. A write takes as long as the way to the nearest
-  majority and back. Look at the latency of commits, and at how it changes when the leadership moves to Tokyo.
+  Five nodes run in Virginia, Ireland and Tokyo, with the measured delays between these regions. A write takes
+  one round trip to the nearest majority. Watch how commit latency changes when leadership moves to Tokyo.
 
 cluster:
   nodes: 5

@@ -5,10 +5,12 @@ title: Gaps in the log
 says: 'Paxos: gaps allowed (complex recovery). Raft: strict sequencing (no gaps).'
 where: Key Properties
 how: >-
-  A tenth of all messages is lost and many overtake each other while eight clients write and the leader is killed. Counted are the places where a server took an entry into its
-  log and lacked the one before it, and what the next leader had to recover. In the end all logs must be the same.
+  Eight clients write while 10% of all messages are lost, many are reordered, and the leader is killed. The
+  experiment counts how often a server stores an entry without having the previous one, and how much the next
+  leader has to recover. At the end, all logs must be identical.
 comment: >-
-  Gaps are a choice: Paxos has none where a server accepts a slot only when it has all before it (acceptInOrder). Nothing is ever applied over a gap, so clients never see one.
+  Gaps are a design choice: Paxos has none if a server accepts a slot only when it has all earlier slots
+  (acceptInOrder). Entries after a gap are never applied, so clients never see one.
 
 experiments:
   loss:
@@ -35,22 +37,22 @@ experiments:
     measures: [logGaps, lostWrites, slotsRecovered, noOps, bytesPerLeaderChange]
 
 figures:
-  - text: 'Paxos: gaps in the logs, fewest'
+  - text: 'Paxos: minimum number of log gaps'
     at: { protocol: paxos }
     measure: logGaps
     take: min
     is: { atLeast: 1 }
-  - text: 'Raft: gaps in the logs, most'
+  - text: 'Raft: maximum number of log gaps'
     at: { protocol: raft }
     measure: logGaps
     take: max
     is: 0
-  - text: 'Paxos that accepts in order: gaps in the logs, most'
+  - text: 'Paxos with in-order accepts: maximum number of log gaps'
     at: { protocol: paxos in order }
     measure: logGaps
     take: max
     is: 0
-  - { text: 'Acknowledged writes lost, most', measure: lostWrites, take: max, is: 0 }
-  - { text: 'Slots that new leaders recovered, median', measure: slotsRecovered }
-  - { text: 'Entries that no client asked for, median', measure: noOps }
-  - { text: 'Bytes until another one could lead, median', measure: bytesPerLeaderChange }
+  - { text: Maximum number of acknowledged writes lost, measure: lostWrites, take: max, is: 0 }
+  - { text: Median number of slots that new leaders recovered, measure: slotsRecovered }
+  - { text: Median number of no-op entries, measure: noOps }
+  - { text: Median bytes sent per leader change, measure: bytesPerLeaderChange }

@@ -1,14 +1,15 @@
 # yaml-language-server: $schema=../../schemas/claim.schema.json
 format: quorum-lab/claim
 version: 1
-title: Who may propose and lead
+title: Which nodes can propose and lead
 says: 'Leader: implicit (any can propose) in Paxos; explicit single leader per term in Raft.'
 where: Key Properties
 how: >-
-  Five clients write to five servers, and the servers are counted whose proposals were chosen. Then a server that has missed what the two others decided stands for election when
-  the leader is gone.
+  Five clients write to five servers, and the experiment counts the servers whose proposals were chosen. In a
+  second experiment the leader fails, and a server that missed the latest decisions starts an election.
 comment: >-
-  Paxos as systems run it has one leader a ballot, too. The true difference is who may win: a server that lags leads in Paxos, and learns first what it lacks; in Raft it loses.
+  In practice, Paxos also has one leader per ballot. The real difference is which server can win. In Paxos a
+  lagging server can become the leader, and first fetches what it is missing. In Raft it loses the election.
 
 experiments:
   proposing:
@@ -29,32 +30,32 @@ experiments:
     measures: [electedBehind, bytesPerLeaderChange, lostWrites]
 
 figures:
-  - text: 'Paxos: servers that proposed, of five'
+  - text: 'Paxos: servers that proposed, out of five'
     at: { protocol: paxos }
     measure: proposers
     is: 5
-    elseOnlyWhen: no leader stands, as in basic Paxos
-  - text: 'Basic Paxos: servers that proposed, of five'
+    elseOnlyWhen: there is no stable leader, as in basic Paxos
+  - text: 'Basic Paxos: servers that proposed, out of five'
     at: { protocol: basic-paxos }
     measure: proposers
     is: 5
-  - text: 'Raft: servers that proposed, of five'
+  - text: 'Raft: servers that proposed, out of five'
     at: { protocol: raft }
     measure: proposers
     is: 1
-  - text: 'Raft: entries that a new leader lacked, most'
+  - text: 'Raft: maximum number of entries that a new leader was missing'
     of: lagging
     at: { protocol: raft }
     measure: electedBehind
     take: max
     is: 0
-  - text: 'Paxos: slots that a new leader lacked, fewest'
+  - text: 'Paxos: minimum number of slots that a new leader was missing'
     of: lagging
     at: { protocol: paxos }
     measure: electedBehind
     take: min
     is: { atLeast: 1 }
-  - { text: 'Acknowledged writes lost, most', of: lagging, measure: lostWrites, take: max, is: 0 }
-  - { text: Ballots or terms per entry committed, measure: ballotsPerDecision }
-  - { text: Requests sent on to the leader, measure: redirections }
-  - { text: Bytes until another one could lead, of: lagging, measure: bytesPerLeaderChange }
+  - { text: Maximum number of acknowledged writes lost, of: lagging, measure: lostWrites, take: max, is: 0 }
+  - { text: Ballots or terms per committed entry, measure: ballotsPerDecision }
+  - { text: Requests redirected to the leader, measure: redirections }
+  - { text: Bytes sent per leader change, of: lagging, measure: bytesPerLeaderChange }

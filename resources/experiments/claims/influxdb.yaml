@@ -5,7 +5,8 @@ title: InfluxDB
 says: 3-node cluster for HA; writes to leaders only.
 where: Real Systems Using Consensus
 how: >-
-  The lab's Raft runs with the timers of InfluxDB's meta nodes. A client that writes to a follower is told who leads, and writes there; the refused requests are counted.
+  The lab's Raft runs with the timers of InfluxDB's meta nodes. A client that writes to a follower is
+  redirected to the leader. The experiment counts these redirects.
 
 experiments:
   writes:
@@ -34,8 +35,8 @@ experiments:
     measures: [outage]
 
 figures:
-  - text: Redirections for ten writes to a follower
+  - text: Redirects for ten writes to a follower
     of: writes
     measure: redirections
     is: 10
-  - { text: 'Downtime after the leader of three was lost, median', of: crash, measure: outage }
+  - { text: Median downtime after the leader of three servers crashes, of: crash, measure: outage }

@@ -5,11 +5,12 @@ title: Liveness
 says: 'Liveness: Paxos with leader election; Raft has an explicit leader, hence simpler liveness.'
 where: Key Properties
 how: >-
-  Two servers of basic Paxos propose at the same time, 10 ms apart, and have a second: with a random pause after each defeat, and without one. Then the leader of five servers is
-  killed, with timeouts of 150 to 300 ms and with timeouts that are 150 ms for everybody.
+  Two basic Paxos servers, 10 ms apart, propose at the same time and have one second to decide, with and
+  without random backoff. In a second experiment the leader of five servers is killed, with random election
+  timeouts of 150 to 300 ms and with a fixed timeout of 150 ms.
 comment: >-
-  Basic Paxos needs a random pause for the same reason as Raft needs random election timeouts. A leader of Paxos is found even where all timeouts are equal, because of two ballots the
-  higher one wins.
+  Basic Paxos needs random backoff for the same reason that Raft needs random election timeouts. Paxos elects
+  a leader even when all timeouts are equal, because the higher of two ballots wins.
 
 experiments:
   duel:
@@ -45,27 +46,32 @@ experiments:
     measures: [election, splitVotes]
 
 figures:
-  - text: Duels that were decided within a second, with a pause after a defeat
+  - text: Duels decided within one second, with random backoff
     of: duel
     at: { pause: random }
     measure: outage
     shareWithin: { atMost: 1000 }
     is: { atLeast: 99 }
-  - text: The same without a pause
+  - text: Duels decided within one second, without backoff
     of: duel
     at: { pause: none }
     measure: outage
     shareWithin: { atMost: 1000 }
     is: { atMost: 50 }
-  - text: Elections that took at most a second, random timeouts
+  - text: Elections completed within one second, with random timeouts
     of: split-votes
     at: { timeouts: random }
     measure: election
     shareWithin: { atMost: 1000 }
     is: { atLeast: 99 }
-  - text: The same where all timeouts are equal
+  - text: Elections completed within one second, with equal timeouts
     of: split-votes
     at: { timeouts: equal }
     measure: election
     shareWithin: { atMost: 1000 }
-  - { text: 'Terms or ballots with a split vote, mean', of: split-votes, measure: splitVotes, take: mean }
+  - {
+      text: Mean number of terms or ballots with a split vote,
+      of: split-votes,
+      measure: splitVotes,
+      take: mean,
+    }

@@ -1,14 +1,16 @@
 # yaml-language-server: $schema=../../schemas/claim.schema.json
 format: quorum-lab/claim
 version: 1
-title: Messages by the number of servers
+title: Message complexity
 says: 'Message complexity: O(N²) in Paxos, O(N) per heartbeat in Raft.'
 where: Key Properties
 how: >-
-  One client writes to 3 to 9 servers, and the messages between them are counted. The exponent is the power of the number of servers with which they grow: 1 for O(N), 2 for
-  O(N²). Then as many clients as servers write, and every server proposes at once.
+  One client writes to clusters of 3 to 9 servers, and the experiment counts the messages between servers. The
+  exponent shows how the count grows with the number of servers: 1 for O(N), 2 for O(N²). In a second
+  experiment there is one client per server, and all servers propose at once.
 comment: >-
-  With one leader that learns what was accepted and tells the others, both protocols send 2(N - 1) messages for a command.
+  With a single leader that collects the acknowledgements and announces the result, both protocols send 2(N -
+  1) messages per command.
 
 experiments:
   steady:
@@ -57,40 +59,41 @@ experiments:
     measures: [messagesPerElection]
 
 figures:
-  - text: 'Paxos: exponent of the messages per command'
+  - text: 'Paxos: growth exponent of messages per command'
     at: { protocol: paxos }
     measure: messagesPerCommand
     exponentOver: { parameter: servers, less: 1 }
     is: { atLeast: 1.8 }
-    elseOnlyWhen: every server tells all others what it accepted, or all propose at once and hardly wait for each other
-  - text: 'The same where everybody tells everybody what it accepted'
+    elseOnlyWhen: >-
+      every server notifies all others of what it accepted, or all servers propose at once with little backoff
+  - text: 'Paxos where every server notifies all others: growth exponent of messages per command'
     at: { protocol: 'paxos, everybody learns' }
     measure: messagesPerCommand
     exponentOver: { parameter: servers }
     is: { atLeast: 1.8, atMost: 2.2 }
-  - text: 'Basic Paxos, all servers at once: exponent of the messages per command'
+  - text: 'Basic Paxos with all servers proposing: growth exponent of messages per command'
     of: rivals
     measure: messagesPerCommand
     exponentOver: { parameter: servers, less: 1 }
     is: { atLeast: 1.6 }
-  - text: 'Raft: exponent of the messages per heartbeat'
+  - text: 'Raft: growth exponent of messages per heartbeat'
     at: { protocol: raft }
     measure: messagesPerHeartbeat
     exponentOver: { parameter: servers, less: 1 }
     is: { atLeast: 0.8, atMost: 1.2 }
-  - text: 'Raft: exponent of the messages per command'
+  - text: 'Raft: growth exponent of messages per command'
     at: { protocol: raft }
     measure: messagesPerCommand
     exponentOver: { parameter: servers, less: 1 }
     is: { atLeast: 0.8, atMost: 1.2 }
-  - text: 'Raft: exponent of the messages per election'
+  - text: 'Raft: growth exponent of messages per election'
     of: election
     measure: messagesPerElection
     exponentOver: { parameter: servers, less: 1 }
     is: { atLeast: 0.8, atMost: 1.2 }
   - { text: Messages per command, measure: messagesPerCommand }
-  - { text: 'Messages per command, all servers at once', of: rivals, measure: messagesPerCommand }
+  - { text: 'Messages per command, with all servers proposing', of: rivals, measure: messagesPerCommand }
   - { text: Messages per heartbeat, at: { protocol: raft }, measure: messagesPerHeartbeat }
   - { text: Messages per election, of: election, measure: messagesPerElection }
   - { text: 'Bytes per command, five servers', at: { servers: 5 }, measure: bytesPerCommand }
-  - { text: 'Syncs to disk per command, five servers', at: { servers: 5 }, measure: syncsPerCommand }
+  - { text: 'Fsyncs per command, five servers', at: { servers: 5 }, measure: syncsPerCommand }

@@ -1,13 +1,15 @@
 # yaml-language-server: $schema=../../schemas/claim.schema.json
 format: quorum-lab/claim
 version: 1
-title: Split into two and three
+title: A minority partition
 says: 'Minority (2 nodes): cannot achieve quorum, no writes. Majority (3 nodes): forms new leader, continues. When partition heals: minority merges state from majority.'
 where: 'Failure Scenarios, Scenario 2: Network partition'
 how: >-
-  Five servers are parted, the leader among the two. A write to the old leader must not succeed; on the other side a new leader must be elected and
-  writes go on; after healing the old leader must drop what it could not commit, and all logs must be the same.
-comment: The minority merges nothing. What it could not commit is thrown away, and it takes over the majority's log.
+  Five servers are partitioned into groups of two and three, with the leader in the minority. A write to the
+  old leader must not succeed. The majority must elect a new leader and keep committing writes. After the
+  partition heals, the old leader must discard its uncommitted entries, and all logs must be identical.
+comment: >-
+  The minority does not merge anything. It discards its uncommitted entries and copies the majority's log.
 
 experiments:
   split:
@@ -35,7 +37,7 @@ experiments:
     measures: [lostWrites]
 
 figures:
-  - text: Acknowledged writes lost, most
+  - text: Maximum number of acknowledged writes lost
     measure: lostWrites
     take: max
     is: 0

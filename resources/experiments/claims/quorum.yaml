@@ -1,15 +1,18 @@
 # yaml-language-server: $schema=../../schemas/claim.schema.json
 format: quorum-lab/claim
 version: 1
-title: Failures that a quorum survives
+title: Failures that a cluster tolerates
 says: In a system of N nodes, you can tolerate at most f = ⌊(N-1)/2⌋ failures.
 where: The Core Problem
 how: >-
-  Servers are killed one after another while a client writes. After each of f kills writes must go on; after one more they must stop; when all
-  are back they must go on, and the log must hold every write that was acknowledged.
+  Servers are killed one after another while a client writes. Writes must continue after each of the first f
+  kills, and stop after one more. When all servers are back, writes must resume and the log must contain every
+  acknowledged write.
 comment: >-
-  The document calls crashes Byzantine failures. They are not: a server that crashes falls silent, a Byzantine one may lie. Raft and Paxos survive ⌊(N-1)/2⌋ crashes and no
-  lie at all; against f servers that lie it takes other protocols, and 3f + 1 servers. Paxos can also trade: with more promises asked for, fewer servers need accept (quorums).
+  The article calls crashes Byzantine failures, but they are not: a crashed server is silent, whereas a
+  Byzantine server may lie. Raft and Paxos tolerate ⌊(N-1)/2⌋ crashes and no Byzantine failures. Tolerating f
+  Byzantine servers takes a different protocol and 3f + 1 servers. Paxos also allows flexible quorums: if more
+  servers must promise, fewer need to accept (see the quorums option).
 
 experiments:
   failures:
@@ -40,15 +43,15 @@ experiments:
     measures: [toleratedFailures, lostWrites]
 
 figures:
-  - text: Servers down while writes went on, most
+  - text: Servers down while writes continued, maximum
     measure: toleratedFailures
     take: max
     is: <servers.tolerated>
-  - text: Servers down while writes went on, fewest
+  - text: Servers down while writes continued, minimum
     measure: toleratedFailures
     take: min
     is: <servers.tolerated>
-  - text: Acknowledged writes lost, most
+  - text: Maximum number of acknowledged writes lost
     measure: lostWrites
     take: max
     is: 0

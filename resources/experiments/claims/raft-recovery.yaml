@@ -1,15 +1,17 @@
 # yaml-language-server: $schema=../../schemas/claim.schema.json
 format: quorum-lab/claim
 version: 1
-title: Recovery from a leader's crash
+title: Recovery from a leader crash
 says: 'Recovery time: 150-300ms (from election timeout) + RTT.'
 where: 'Failure Scenarios, Scenario 1: Leader crashes'
 how: >-
-  The leader of three servers is killed at a random moment of its heartbeat interval, with timeouts of 150 to 300 ms and a heartbeat every 75 ms. Measured is how long it takes until
-  a client is served again, where others were writing before the crash and where nobody was. A round trip on this machine is far below a millisecond. Then Raft and
-  Paxos lose the leader of five, once with two of the four survivors behind.
+  The leader of three servers is killed at a random point in its heartbeat interval, with election timeouts of
+  150 to 300 ms and a heartbeat every 75 ms. The experiment measures the time until a client is served again,
+  with and without writes before the crash. A round trip on this machine takes well under a millisecond. In a
+  second experiment, Raft and Paxos lose the leader of five servers, with and without two lagging followers.
 comment: >-
-  It takes Paxos as long as Raft when all survivors are up to date. When some lag, they stand in vain in Raft; in Paxos they win, and have to be sent what they lack.
+  Paxos recovers as fast as Raft when all surviving servers are up to date. In Raft, a lagging server starts
+  elections that it cannot win. In Paxos it wins, but must first fetch what it is missing.
 
 experiments:
   crash:
@@ -47,24 +49,31 @@ experiments:
     measures: [outage, termsWithoutLeader, electedBehind, bytesPerLeaderChange]
 
 figures:
-  - text: Downtime, median
+  - text: Median downtime
     measure: outage
     is: { atLeast: 140, atMost: 320 }
-    elseOnlyWhen: others write before the crash; else the timeouts have been running since the last heartbeat
+    elseOnlyWhen: >-
+      clients are writing before the crash; otherwise the election timers have been running since the last
+      heartbeat
   - text: Crashes with a downtime of at most 320 ms
     measure: outage
     shareWithin: { atMost: 320 }
     is: { atLeast: 90 }
-    elseOnlyWhen: no vote is split, which costs another timeout
-  - { text: 'Until somebody stood for election, median', measure: detection }
-  - { text: 'From there to the new leader, median', measure: campaign }
-  - { text: 'From there to its first commit, median', measure: firstCommit }
-  - { text: 'Downtime with survivors that lag, median', of: behind, measure: outage }
-  - { text: 'Terms or ballots in vain, mean', of: behind, measure: termsWithoutLeader, take: mean }
-  - { text: 'Entries that the new leader lacked, mean', of: behind, measure: electedBehind, take: mean }
+    elseOnlyWhen: there is no split vote, which costs another timeout
+  - { text: Median time until a follower starts an election, measure: detection }
+  - { text: Median time from the start of the election to a new leader, measure: campaign }
+  - { text: Median time from the new leader to its first commit, measure: firstCommit }
+  - { text: Median downtime with lagging followers, of: behind, measure: outage }
   - {
-      text: 'Bytes until another one could lead, mean',
+      text: Mean number of terms or ballots without a leader,
       of: behind,
-      measure: bytesPerLeaderChange,
+      measure: termsWithoutLeader,
       take: mean,
     }
+  - {
+      text: Mean number of entries that the new leader was missing,
+      of: behind,
+      measure: electedBehind,
+      take: mean,
+    }
+  - { text: Mean bytes sent per leader change, of: behind, measure: bytesPerLeaderChange, take: mean }

@@ -5,8 +5,9 @@ title: A slow follower
 says: 'Leader continues; matches log of slower follower at own pace. If follower is too far behind: snapshot transfer accelerates.'
 where: 'Failure Scenarios, Scenario 3: Slow follower'
 how: >-
-  Writes with and without 50 ms on every message of one follower. And a follower that was down while 10,000 entries were written: how long it takes to apply what
-  it missed, from the log entry by entry, or from a snapshot.
+  Write latency is measured with and without a 50 ms delay on every message of one follower. In a second
+  experiment, a follower is down while 10,000 entries are written, and then catches up either entry by entry
+  or from a snapshot.
 
 experiments:
   latency:
@@ -44,17 +45,18 @@ experiments:
     measures: [catchUp]
 
 figures:
-  - text: From a write to its answer with a slow follower
+  - text: Write latency with a slow follower
     of: latency
     measure: commitLatency
     timesThat: { follower: well }
     is: { atMost: 1.2 }
-  - { text: 'From a write to its answer, median', of: latency, measure: commitLatency }
-  - { text: 'The same, 99th percentile', of: latency, measure: commitLatencyP99 }
-  - { text: 'Until the follower had caught up, median', of: catch-up, measure: catchUp }
-  - text: Catching up from a snapshot, against the log
+  - { text: Median write latency, of: latency, measure: commitLatency }
+  - { text: 'Write latency, 99th percentile', of: latency, measure: commitLatencyP99 }
+  - { text: Median time for the follower to catch up, of: catch-up, measure: catchUp }
+  - text: Catch-up time from a snapshot, relative to the log
     of: catch-up
     measure: catchUp
     timesThat: { from: log }
     is: { atMost: 1 }
-    elseOnlyWhen: the follower lacks so many entries that replaying them takes longer than the snapshot
+    elseOnlyWhen: >-
+      the follower is so far behind that replaying the entries takes longer than installing the snapshot

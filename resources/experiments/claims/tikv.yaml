@@ -5,12 +5,13 @@ title: TiKV
 says: 3+ replicas; can span 10+ regions at scale.
 where: Real Systems Using Consensus
 how: >-
-  The lab's Raft runs with TiKV's timers and three replicas in Virginia, Ireland and Tokyo, with the delays measured between these. Writes are timed with the leader
-  in each of them, and by a client beside the leader. Then with eight replicas in eight regions.
-onlyWhen: ten regions do as eight, the most that were measured
+  The lab's Raft runs with TiKV's timers and three replicas in Virginia, Ireland and Tokyo, using the measured
+  delays between these regions. Write latency is measured with the leader in each region and the client next
+  to the leader. A second experiment uses eight replicas in eight regions.
+onlyWhen: ten regions behave like eight, the largest number measured
 comment: >-
-  Measured are three regions and eight, not ten: a cluster of the lab has nine servers at most. It spans these, and every write pays for it: as much as the way to the
-  nearest majority and back.
+  The lab measures three and eight regions, not ten, because its clusters have at most nine servers. A cluster
+  can span these regions, but every write costs a round trip to the nearest majority.
 
 experiments:
   regions:
@@ -53,11 +54,11 @@ experiments:
     measures: [commitLatency]
 
 figures:
-  - text: From a write to its answer, median
+  - text: Median write latency
     of: regions
     measure: commitLatency
     is: { atMost: 250 }
-  - text: From a write to its answer with eight regions and the leader in Virginia
+  - text: Write latency with eight regions and the leader in Virginia
     of: eight
     measure: commitLatency
     is: { atMost: 250 }

@@ -5,11 +5,13 @@ title: Two round trips
 says: 'Majority votes for new leader within 2 round trips. Time to consensus: 2 network round trips.'
 where: 'Failure Scenarios, Scenario 1; Paxos vs Raft: Detailed Comparison'
 how: >-
-  Every message between servers takes 10 ms, and the leader of five is killed; in basic Paxos nobody leads. Round trips are counted along the causes in the trace: half the messages that had to arrive one after the other.
-  The way from the client to its server and back comes on top.
+  Every message between servers takes 10 ms, and the leader of five servers is killed (basic Paxos has no
+  leader to kill). Round trips are counted along the causal chain in the trace, as half the number of messages
+  that had to arrive in sequence. The round trip between the client and its server is not included.
 comment: >-
-  A leader has asked for its promises or votes once, for all entries to come, so a write under it takes one round trip in Raft and in Paxos. Two it takes without a leader: always in basic
-  Paxos, and once at each change of leader in the others.
+  A leader collects its promises or votes once, for all future entries, so a write takes one round trip in
+  both Raft and Paxos. Without a leader it takes two: for every write in basic Paxos, and once per leader
+  change in the other protocols.
 
 experiments:
   rounds:
@@ -43,21 +45,21 @@ experiments:
     measures: [commitRoundTrips, commitLatency]
 
 figures:
-  - text: Round trips for a write under a stable leader
+  - text: Round trips per write with a stable leader
     measure: commitRoundTrips
     is: 2
-    elseOnlyWhen: no leader stands, because a write under one takes a single round trip
-  - text: Round trips for a write where nobody leads
+    elseOnlyWhen: there is no stable leader, because with one a write takes a single round trip
+  - text: Round trips per write in basic Paxos
     of: leaderless
     measure: commitRoundTrips
     is: 2
-  - text: Round trips of an election
+  - text: Round trips per election
     measure: electionRoundTrips
     is: { atMost: 2 }
-  - text: Round trips to a commit without a leader
+  - text: Round trips from having no leader to a commit
     measure: recoveryRoundTrips
     is: { atMost: 2 }
-    elseOnlyWhen: a candidate does not ask first whether it could win (PreVote)
-  - { text: 'From a write to its answer, median', measure: commitLatency }
-  - { text: 'The same where nobody leads', of: leaderless, measure: commitLatency }
-  - { text: 'From the first candidacy to the new leader, median', measure: campaign }
+    elseOnlyWhen: PreVote, which adds a round trip, is off
+  - { text: Median write latency, measure: commitLatency }
+  - { text: Median write latency in basic Paxos, of: leaderless, measure: commitLatency }
+  - { text: Median time from the first candidate to the new leader, measure: campaign }

@@ -6,9 +6,11 @@ source: >-
   https://github.com/ongardie/dissertation, leaderelection/benchmarks-randomness.svg and benchmarks-scale.svg
 licence: Creative Commons Attribution (CC BY)
 description: >-
-  Quantiles read off the curves. Five servers, a broadcast time (network round trip and disk write) of about 15 ms; the leader crashed at a
-  random moment of its heartbeat interval, heartbeats synchronised, two of the four others with logs too short to win. Each curve is of
-  1,000 trials, that of 150-150 of 100. Timed until the others had the new leader's first heartbeat.
+  Quantiles read from the published curves. The setup had five servers and a broadcast time (network round
+  trip plus disk write) of about 15 ms. The leader crashed at a random point in its heartbeat interval,
+  heartbeats were synchronised, and two of the four followers had logs too short to win. Each curve covers
+  1,000 trials, except 150-150, which covers 100. The time runs until the other servers received the new
+  leader's first heartbeat.
 unit: ms
 curves:
   150-150:

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../schemas/scenario.schema.json
 format: quorum-lab/scenario
 version: 1
-title: A node that was never asked (Paxos)
+title: An acceptor that missed Prepare (Paxos)
 group: Planted bugs
 description: >-
-  n3 does not hear how n2 asks for promises, but accepts what n2 proposes afterwards. Then an older proposal of n1's arrives at n3. Look at what n3
-  answers, and in which ballot it holds the value in the end.
+  n3 misses the Prepare message of n2, but accepts the proposal that follows. Then an older proposal from n1
+  arrives at n3. Look at how n3 replies, and at the ballot in which it finally holds the value.
 bug: accept-keeps-promise
 
 cluster:

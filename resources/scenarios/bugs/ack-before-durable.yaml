@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../schemas/scenario.schema.json
 format: quorum-lab/scenario
 version: 1
-title: A write and a power cut
+title: A write and a power failure
 group: Planted bugs
 description: >-
-  n2 loses its power while it writes an entry of n1's. n1 dies too, and n2 and n3 go on. Look at when n2 acknowledges the entry, and whether
-  it has it afterwards.
+  n2 loses power while it writes an entry from n1. Then n1 crashes too, and n2 and n3 continue. Look at when
+  n2 acknowledges the entry, and whether it still has the entry afterwards.
 bug: ack-before-durable
 
 cluster:

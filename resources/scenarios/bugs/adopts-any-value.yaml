@@ -4,8 +4,9 @@ version: 1
 title: Two values for one slot (Paxos)
 group: Planted bugs
 description: >-
-  n1 alone holds one value for slot 1. n2 and n3 have decided another one in a later ballot; then n2 dies, and n3 asks n1 what it holds. Look at which
-  of the two n3 proposes, and whether a client was told that the other is safe.
+  Only n1 has accepted its value for slot 1. n2 and n3 have chosen a different value in a later ballot. Then
+  n2 crashes, and n3 asks n1 what it has accepted. Look at which value n3 proposes, and whether the other
+  value was acknowledged to a client.
 bug: adopts-any-value
 
 cluster:

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../schemas/scenario.schema.json
 format: quorum-lab/scenario
 version: 1
-title: An old message comes again
+title: A duplicate of an old message
 group: Planted bugs
 description: >-
-  n1 sends two entries to n2, one after the other, and the first message comes a second time after both. Look at the log of n2, at what n1
-  commits, and at what is left when n1 is gone.
+  n1 sends two entries to n2, one after the other, and then a duplicate of the first message arrives. Look at
+  the log of n2, at what n1 commits, and at what remains after n1 crashes.
 bug: append-truncates-match
 
 cluster:

@@ -4,8 +4,8 @@ version: 1
 title: A crash while applying
 group: Planted bugs
 description: >-
-  n2 dies while it stores what it has applied. It comes back, leads, and is asked for what was written. Look at up to where it says that it has
-  applied, and at its answer.
+  n2 crashes while it stores the result of applying an entry. It restarts, becomes the leader, and serves a
+  read of that key. Look at the applied index that it reports, and at the value that it returns.
 bug: applied-not-atomic
 
 cluster:

@@ -1,11 +1,12 @@
 # yaml-language-server: $schema=../../schemas/scenario.schema.json
 format: quorum-lab/scenario
 version: 1
-title: A leader that starts again (Paxos)
+title: A leader restarts (Paxos)
 group: Planted bugs
 description: >-
-  n1 proposes a value, which reaches n2, and loses its power before it has written anything of it. It comes back, leads again by the promise of n3, and
-  takes another value. Look at the numbers of its two ballots, and at what it proposes in each.
+  n1 proposes a value, which reaches n2, and loses power before it has stored anything about it. It restarts,
+  becomes the leader again with the promise of n3, and proposes a different value. Look at the numbers of its
+  two ballots, and at what it proposes in each.
 bug: ballot-reused
 
 cluster:

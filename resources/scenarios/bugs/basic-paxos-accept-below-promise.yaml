@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../schemas/scenario.schema.json
 format: quorum-lab/scenario
 version: 1
-title: A proposal that comes late (Basic Paxos)
+title: A delayed proposal (Basic Paxos)
 group: Planted bugs
 description: >-
-  n1 proposes a value, and its message takes its time to n3. Meanwhile n3 promises n2 to accept nothing older, and the two decide another value.
-  Then the message arrives. Look at what n3 answers.
+  n1 proposes a value, but its message to n3 is delayed. Meanwhile n3 promises n2 not to accept lower ballots,
+  and the two choose a different value. Then the message arrives. Look at how n3 replies.
 bug: accept-below-promise
 
 cluster:

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../schemas/scenario.schema.json
 format: quorum-lab/scenario
 version: 1
-title: A node that was never asked (Basic Paxos)
+title: An acceptor that missed Prepare (Basic Paxos)
 group: Planted bugs
 description: >-
-  n3 accepts what n2 proposes without having been asked for a promise. Then an older proposal of n1's arrives at n3, which took its time. Look at what
-  n3 answers.
+  n3 accepts a proposal from n2 without having received its Prepare message. Then an older, delayed proposal
+  from n1 arrives at n3. Look at how n3 replies.
 bug: accept-keeps-promise
 
 cluster:

@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../../schemas/scenario.schema.json
 format: quorum-lab/scenario
 version: 1
-title: A write and a power cut (Basic Paxos)
+title: A write and a power failure (Basic Paxos)
 group: Planted bugs
 description: >-
-  n3 is cut off. n2 loses its power while it accepts a value of n1's. Look at what n1 has heard of n2, and at what it tells its client.
+  n3 is isolated. n2 loses power while it accepts a value from n1. Look at the reply that n1 receives from n2,
+  and at what n1 reports to its client.
 bug: ack-before-durable
 
 cluster:

@@ -4,8 +4,9 @@ version: 1
 title: Two values for one slot (Basic Paxos)
 group: Planted bugs
 description: >-
-  n1 alone accepts a value of its own and dies. n2 and n3 decide another one, and n2 dies. n1 is back and has a command for the same slot. Look at what n3
-  tells it, and at what it proposes.
+  n1 is the only node to accept its own value, and then crashes. n2 and n3 choose a different value, and n2
+  crashes. n1 restarts and gets a command for the same slot. Look at what n3 reports to n1, and at what n1
+  proposes.
 bug: adopts-any-value
 
 cluster:

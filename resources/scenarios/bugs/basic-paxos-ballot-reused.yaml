@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../schemas/scenario.schema.json
 format: quorum-lab/scenario
 version: 1
-title: A proposer that starts again (Basic Paxos)
+title: A proposer restarts (Basic Paxos)
 group: Planted bugs
 description: >-
-  n1 loses its power while it proposes a value, and the value reaches n2. n1 comes back, cannot reach n2, and proposes another value with n3. Look at the
-  ballots of n1.
+  n1 loses power while it proposes a value, and the value reaches n2. n1 restarts, cannot reach n2, and
+  proposes a different value with n3. Look at the ballots of n1.
 bug: ballot-reused
 
 cluster:

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../schemas/scenario.schema.json
 format: quorum-lab/scenario
 version: 1
-title: A log that begins later (Basic Paxos)
+title: A compacted log (Basic Paxos)
 group: Planted bugs
 description: >-
-  n3 misses two values. n2 has a snapshot in place of them, and n1 dies. Then n3 has a command of its own, and asks n2 for its promise. Look at what n2 tells,
-  and at what n3 proposes.
+  n3 misses two values. n2 replaces them with a snapshot, and n1 crashes. Then n3 gets a command of its own
+  and asks n2 for a promise. Look at what n2 reports, and at what n3 proposes.
 bug: compaction-forgets
 
 cluster:

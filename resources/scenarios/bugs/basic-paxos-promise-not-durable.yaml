@@ -1,11 +1,12 @@
 # yaml-language-server: $schema=../../schemas/scenario.schema.json
 format: quorum-lab/scenario
 version: 1
-title: A promise and a power cut (Basic Paxos)
+title: A promise and a power failure (Basic Paxos)
 group: Planted bugs
 description: >-
-  n2 promises n1 a ballot, and the answer takes its time. n2 loses its power while it promises n3 a higher one. When it is back the first answer arrives,
-  and n1 proposes. Look at what n2 has promised, and at what it accepts.
+  n2 promises a ballot to n1, but the reply is delayed. n2 loses power while it promises a higher ballot to
+  n3. After n2 restarts, the first reply arrives and n1 proposes. Look at what n2 has promised, and at what it
+  accepts.
 bug: promise-not-durable
 
 cluster:
