@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schemas/scenario.schema.json
-# Recorded by `npm run sample:rewrite`; few clients and slow timers keep the file small and the election in sight.
+# Recorded by `npm run sample:rewrite`. A light workload keeps the file small, and slow timers make the
+# election easy to watch.
 format: quorum-lab/scenario
 version: 1
 title: 'Sample: a leader crashes'

@@ -13,14 +13,14 @@ cluster:
   profile: raft-paper
   protocol: basic-paxos
   options:
-    # Nobody speaks unless a step makes them, or asks a second time.
+    # Timers are effectively off, so only the steps cause messages and nothing is retransmitted.
     heartbeatMs: 300000
     electionTimeoutMs: { min: 600000, max: 600000 }
     clientSessions: false
     snapshotKeepEntries: 0
 
 steps:
-  # What n1 has sent to n3 does not come late either.
+  # This link stays down, so that messages from n1 cannot reach n3 later.
   - partition: { links: between n1 and n3 }
   - partition: { links: between n2 and n3 }
     as: cut

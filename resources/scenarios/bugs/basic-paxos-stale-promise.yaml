@@ -28,7 +28,7 @@ steps:
   - put: { key: x, value: 3, node: n3, outcome: ok }
   - wait: ballot 201 reached on n1
   - release: { on: n1 }
-  # What comes to n1 later is taken in later.
+  # Messages arrive in order, so once this step is done n1 has processed the released message.
   - get: { key: x, read: stale, node: n1 }
   - end: run
 

@@ -13,7 +13,7 @@ cluster:
   profile: raft-paper
   protocol: basic-paxos
   options:
-    # Nobody speaks unless a step makes them, or asks a second time.
+    # Timers are effectively off, so only the steps cause messages and nothing is retransmitted.
     heartbeatMs: 300000
     electionTimeoutMs: { min: 600000, max: 600000 }
     clientSessions: false
@@ -24,7 +24,7 @@ steps:
   - partition: { isolate: n3 }
   - put: { key: x, value: 1, node: n1, outcome: ok }
   - wipedDisk: n2
-  # n2 may refuse to start, and then stays down.
+  # n2 may refuse to start, in which case it stays down.
   - heal: all
     refused: allowed
   - partition: { isolate: n1 }

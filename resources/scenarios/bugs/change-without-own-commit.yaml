@@ -20,7 +20,7 @@ steps:
   - campaign: n1
   - wait: entry 1 committed everywhere
 
-  # n1 goes by n1 n3 n4 from now on, and nobody hears of it.
+  # n1 now uses the configuration n1, n3, n4, but no other node receives it.
   - partition: { links: [between n1 and n2, between n1 and n4] }
   - partition: { links: between n1 and n3 }
     as: cut
@@ -28,7 +28,7 @@ steps:
     awaited: false
   - wait: entry 2 durable on n1
 
-  # n2 leads by the votes of n2 n3 n4, and its entries reach n4 alone: two of four.
+  # n2 wins with the votes of n2, n3 and n4. Its entries reach only n4, so two of four nodes have them.
   - loss: { on: n2>n3, messages: AppendEntries, share: 100% }
   - campaign: n2
   - wait: n2 is leader
@@ -36,7 +36,7 @@ steps:
     awaited: false
   - wait: n2 refuses or entry 3 committed on n2
 
-  # n1 and n3 are two of the three that n1 goes by.
+  # n1 and n3 are a majority of the three nodes in the configuration of n1.
   - heal: cut
   - wait: term 2 reached on n1
   - campaign: n1

@@ -22,7 +22,8 @@ steps:
   - wait: n1 is leader
   - wait: term 1 reached on n3
 
-  # (a) n1 and n3 never hear each other, and n2 votes but hears no leader. n1's entry reaches nobody.
+  # (a) n1 and n3 can never communicate. n2 votes but receives no entries, so the entry of n1 reaches no
+  # other node.
   - partition: { links: between n1 and n3 }
   - loss: { on: n1>n2, messages: AppendEntries, share: 100% }
     as: n1-unheard
@@ -31,20 +32,20 @@ steps:
   - put: { key: x, value: 1, node: n1, awaited: false }
   - wait: entry 1 durable on n1
 
-  # (b) n3 leads term 2 by the vote of n2, and its entry reaches nobody.
+  # (b) n3 wins term 2 with the vote of n2. Its entry reaches no other node.
   - campaign: n3
   - wait: n3 is leader
   - put: { key: x, value: 3, node: n3, awaited: false }
   - wait: entry 1 durable on n3
 
-  # (c) n1 leads term 3 and brings its old entry to n2: two of three have it.
+  # (c) n1 wins term 3 and replicates its old entry to n2, so two of three nodes have it.
   - heal: n1-unheard
   - wait: term 2 reached on n1
   - campaign: n1
   - wait: n1 is leader
   - wait: entry 1 durable on n2
 
-  # (d) n3 leads term 4, because the last entry of n2 is older than its own.
+  # (d) n3 wins term 4, because the last entry of n2 is older than its own.
   - heal: n3-unheard
   - wait: term 3 reached on n3
   - campaign: n3

@@ -14,7 +14,7 @@ cluster:
   awaitLeader: false
   options:
     electionTimeoutMs: { min: 600000, max: 600000 }
-    # Nobody speaks unless a step makes them.
+    # Timers are effectively off, so only the steps cause messages.
     heartbeatMs: 300000
     clientSessions: false
 

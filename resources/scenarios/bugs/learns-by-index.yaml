@@ -15,7 +15,7 @@ cluster:
   awaitLeader: false
   options:
     electionTimeoutMs: { min: 600000, max: 600000 }
-    # Nobody speaks unless a step makes them.
+    # Timers are effectively off, so only the steps cause messages.
     heartbeatMs: 300000
     clientSessions: false
 
@@ -31,7 +31,7 @@ steps:
   - wait: n2 is leader
   - put: { key: x, value: 2, node: n2, outcome: ok }
 
-  # The next message to n1 says that slot 1 is chosen.
+  # The next message to n1 reports that slot 1 is chosen.
   - heal: cut
   - put: { key: y, value: 2, node: n2, outcome: ok }
   - wait: slot 1 applied on n1

@@ -18,7 +18,7 @@ cluster:
     clientSessions: false
 
 steps:
-  # An entry that n1 alone has.
+  # Write an entry that only n1 has.
   - transfer: n1
   - partition: { links: between n1 and n3 }
   - partition: { links: between n1 and n2 }
@@ -27,13 +27,13 @@ steps:
   - wait: entry 1 durable on n1
   - kill: n1
 
-  # Two elections without it, in which nothing is written.
+  # Two elections take place without n1, and nothing is written.
   - wait: a leader
   - transfer: n2
   - transfer: n3
   - kill: n3
 
-  # n1 and n2 hear each other.
+  # n1 and n2 can communicate again.
   - restart: n1
   - heal: cut
   - workload: { clients: 1 }

@@ -15,7 +15,7 @@ cluster:
   awaitLeader: false
   options:
     electionTimeoutMs: { min: 600000, max: 600000 }
-    # Nobody speaks unless a step makes them.
+    # Timers are effectively off, so only the steps cause messages.
     heartbeatMs: 300000
     clientSessions: false
 
@@ -25,9 +25,9 @@ steps:
   - put: { key: x, value: 1, outcome: ok }
   - wait: slot 1 durable everywhere
   - partition: { links: between n1 and n3 }
-  # n2 is asked for its promise, and hears no more of n1.
+  # n2 receives the Prepare message from n1, but nothing after it.
   - loss: { on: n1>n2, messages: [Accept, Heartbeat], share: 100% }
-  # It goes right after the next write to the disk, and takes that write with it.
+  # The node loses power right after its next disk write, and that write is lost.
   - powerLoss: { node: n2, kept: 0 }
   - campaign: n1
   - wait: n2 is down

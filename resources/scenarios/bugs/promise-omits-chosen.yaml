@@ -15,7 +15,7 @@ cluster:
   awaitLeader: false
   options:
     electionTimeoutMs: { min: 600000, max: 600000 }
-    # Nobody speaks unless a step makes them.
+    # Timers are effectively off, so only the steps cause messages.
     heartbeatMs: 300000
     clientSessions: false
 
@@ -25,7 +25,7 @@ steps:
   - campaign: n1
   - wait: n1 is leader
   - put: { key: x, value: 1, outcome: ok }
-  # With the second one n2 hears that the first is chosen.
+  # The second write tells n2 that the first is chosen.
   - put: { key: y, value: 1, outcome: ok }
   - wait: slot 1 chosen on n2
 

@@ -14,7 +14,7 @@ cluster:
   awaitLeader: false
   options:
     electionTimeoutMs: { min: 600000, max: 600000 }
-    # So that the write is the first entry with every protocol.
+    # With no initial no-op, the write is the first entry under every protocol.
     termStartNoOp: false
 
 steps:
@@ -27,7 +27,7 @@ steps:
   - wait: entry 2 durable on n2
   - campaign: n2
   - wait: n2 is leader
-  # The operation again.
+  # Entry 3 is the retried operation.
   - wait: entry 3 applied on n2
   - end: run
 

@@ -14,9 +14,9 @@ cluster:
   awaitLeader: false
   options:
     electionTimeoutMs: { min: 600000, max: 600000 }
-    # Nobody speaks unless a step makes them: what is committed a follower hears with the next entry.
+    # Timers are effectively off, so a follower learns the commit index only with the next entry.
     heartbeatMs: 300000
-    # So that the write is the first entry with every protocol.
+    # With no initial no-op, the write is the first entry under every protocol.
     termStartNoOp: false
     clientSessions: false
 

@@ -15,7 +15,7 @@ cluster:
   awaitLeader: false
   options:
     electionTimeoutMs: { min: 600000, max: 600000 }
-    # Nobody speaks unless a step makes them.
+    # Timers are effectively off, so only the steps cause messages.
     heartbeatMs: 300000
     clientSessions: false
 
@@ -33,7 +33,7 @@ steps:
   - campaign: n1
   - wait: 1 message held on n2
   - release: { on: n1 }
-  # Who does not lead sends the client to n3.
+  # If n1 is not the leader, it redirects the client to n3.
   - put: { key: x, value: 1, node: n1, outcome: ok }
   - end: run
 

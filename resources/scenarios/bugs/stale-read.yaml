@@ -24,7 +24,7 @@ steps:
   - campaign: n2
   - wait: n2 is leader
   - put: { key: colour, value: blue, node: n2, outcome: ok }
-  # Who gets no answer there, or a late one, asks the others.
+  # A client that gets no timely response from n1 tries the other nodes.
   - repeat:
       times: 5
       steps:

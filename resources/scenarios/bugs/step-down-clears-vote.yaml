@@ -14,7 +14,8 @@ cluster:
   awaitLeader: false
   options:
     electionTimeoutMs: { min: 600000, max: 600000 }
-    # A leader that has written already would be refused for that: its request is older than its entry.
+    # If the leader had already written an entry, n2 would reject the request because its log position is out
+    # of date.
     termStartNoOp: false
     clientSessions: false
 
@@ -26,13 +27,13 @@ steps:
   - wait: 1 message held on n2
   - wait: 2 messages held on n3
 
-  # n3 decides for n1, and n2 hears who leads.
+  # n3 votes for n1, and n2 learns that n1 is the leader.
   - release: { on: n3, from: n1 }
   - wait: n1 is leader
   - wait: n2 is follower
 
   - release: { on: n2 }
-  # What comes to n2 later is taken in later.
+  # Messages arrive in order, so once this step is done n2 has processed the released message.
   - put: { key: x, value: 1, outcome: ok }
   - wait: entry 1 durable on n2
   - end: run

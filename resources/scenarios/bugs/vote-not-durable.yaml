@@ -14,14 +14,14 @@ cluster:
   awaitLeader: false
   options:
     electionTimeoutMs: { min: 600000, max: 600000 }
-    # Nobody speaks unless a step makes them.
+    # Timers are effectively off, so only the steps cause messages.
     heartbeatMs: 300000
     termStartNoOp: false
     clientSessions: false
 
 steps:
   - partition: { links: between n1 and n3 }
-  # It goes right after the next write to the disk, and takes that write with it.
+  # The node loses power right after its next disk write, and that write is lost.
   - powerLoss: { node: n2, kept: 0 }
   - campaign: n1
   - wait: n2 is down

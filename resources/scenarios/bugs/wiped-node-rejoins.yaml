@@ -14,9 +14,9 @@ cluster:
   awaitLeader: false
   options:
     electionTimeoutMs: { min: 600000, max: 600000 }
-    # Nobody speaks unless a step makes them: n3 is not brought up to date.
+    # Timers are effectively off, so n3 does not catch up.
     heartbeatMs: 300000
-    # So that the write is the first entry with every protocol.
+    # With no initial no-op, the write is the first entry under every protocol.
     termStartNoOp: false
     clientSessions: false
 
@@ -29,7 +29,7 @@ steps:
   - partition: { isolate: n3 }
   - put: { key: x, value: 1, outcome: ok }
   - wipedDisk: n2
-  # n2 may refuse to start, and then stays down.
+  # n2 may refuse to start, in which case it stays down.
   - heal: all
     refused: allowed
   - partition: { isolate: n1 }
