@@ -6,8 +6,8 @@ version: 1
 title: 'Sample: a leader crashes'
 group: Elections
 description: >-
-  Two clients write now and then while the leader is killed. The others elect a new one, and the dead node comes back as a
-  follower.
+  Two clients write occasionally while the leader is killed. The other nodes elect a new leader, and the
+  killed node restarts as a follower.
 
 cluster:
   nodes: 5

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../schemas/scenario.schema.json
 format: quorum-lab/scenario
 version: 1
-title: A snapshot of an acceptor (Basic Paxos)
+title: An acceptor takes a snapshot (Basic Paxos)
 group: Planted bugs
 description: >-
-  n1 and n2 decide two values, and n2 does not hear that the second one is decided. n2 saves a snapshot, and n1 dies. Look at what n2 proposes next, and in
-  which slot.
+  n1 and n2 choose two values, but n2 does not learn that the second one is chosen. n2 saves a snapshot, and
+  n1 crashes. Look at what n2 proposes next, and in which slot.
 bug: snapshot-drops-log
 
 cluster:

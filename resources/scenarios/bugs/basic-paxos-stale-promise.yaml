@@ -1,11 +1,12 @@
 # yaml-language-server: $schema=../../schemas/scenario.schema.json
 format: quorum-lab/scenario
 version: 1
-title: An answer to an earlier question (Basic Paxos)
+title: A promise for an earlier ballot (Basic Paxos)
 group: Planted bugs
 description: >-
-  n1 asks n2 for a promise, and the answer takes its time. Meanwhile n2 and n3 decide a value. n1 is outbid and asks again, which nobody hears; then the
-  old answer arrives. Look at what n1 proposes, and on whose promise.
+  n1 asks n2 for a promise, but the reply is delayed. Meanwhile n2 and n3 choose a value. n1 is preempted and
+  sends a new Prepare, which is lost. Then the old reply arrives. Look at what n1 proposes, and at which
+  promise it relies on.
 bug: stale-promise
 
 cluster:

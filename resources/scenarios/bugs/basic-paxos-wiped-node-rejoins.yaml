@@ -4,8 +4,8 @@ version: 1
 title: An empty disk under an old name (Basic Paxos)
 group: Planted bugs
 description: >-
-  n1 and n2 decide a value that n3 misses. n2 loses its disk and comes back under its name, n1 is cut off, and n3 has a command. Look at the disk of n2, and
-  at whose promise n3 counts.
+  n1 and n2 choose a value that n3 misses. n2 loses its disk and restarts under the same name, n1 is isolated,
+  and n3 gets a command. Look at the disk of n2, and at which promises n3 counts.
 bug: wiped-node-rejoins
 
 cluster:

@@ -4,8 +4,8 @@ version: 1
 title: Two leaders, two changes
 group: Planted bugs
 description: >-
-  n1 is cut off and removes n2; n2 leads the next term and removes n1. Neither knows of the other's change. Look at which majorities
-  decide, and whether any two of them share a node.
+  n1 is isolated and removes n2. n2 wins the next term and removes n1. Neither knows about the other's change.
+  Look at which majorities make decisions, and whether every two of them share a node.
 bug: change-without-own-commit
 
 cluster:

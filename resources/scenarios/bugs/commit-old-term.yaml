@@ -4,8 +4,9 @@ version: 1
 title: An old entry on a majority
 group: Planted bugs
 description: >-
-  Figure 8 of the paper with three nodes. An entry of term 1 reaches a majority only in term 3. Then n3, whose last entry is of term 2,
-  is elected and replaces it. Look at what n1 has committed by then.
+  Figure 8 of the Raft paper, with three nodes. An entry from term 1 does not reach a majority until term 3.
+  Then n3, whose last entry is from term 2, is elected and overwrites it. Look at what n1 has committed by
+  then.
 bug: commit-old-term
 
 cluster:

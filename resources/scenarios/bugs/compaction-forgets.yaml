@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../schemas/scenario.schema.json
 format: quorum-lab/scenario
 version: 1
-title: A log that begins later (Paxos)
+title: A compacted log (Paxos)
 group: Planted bugs
 description: >-
-  n3 has missed what n1 and n2 have decided, and n2 has a snapshot in place of its first slot. n1 dies, and n3 asks n2 for its promise. Look at what
-  n2 tells of slot 1, and at what n3 puts there.
+  n3 has missed the values that n1 and n2 chose, and n2 has replaced its first slot with a snapshot. n1
+  crashes, and n3 asks n2 for a promise. Look at what n2 reports for slot 1, and at what n3 proposes there.
 bug: compaction-forgets
 
 cluster:

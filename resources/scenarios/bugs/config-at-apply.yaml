@@ -4,7 +4,8 @@ version: 1
 title: Two changes and a slow leader
 group: Planted bugs
 description: >-
-  n3 is removed, then n2, while the leader is slow to apply what is committed. Look at who takes part after each change.
+  n3 is removed, then n2, while the leader is slow to apply committed entries. Look at which nodes participate
+  after each change.
 bug: config-at-apply
 
 cluster:

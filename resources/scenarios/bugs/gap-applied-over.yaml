@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../../schemas/scenario.schema.json
 format: quorum-lab/scenario
 version: 1
-title: A message that never came (Paxos)
+title: A lost message (Paxos)
 group: Planted bugs
 description: >-
-  n3 misses the first of two values. With the second it hears that the first is chosen. Look at what n3 has in slot 1, and what a client reads there.
+  n3 misses the first of two values. The second message tells it that the first is chosen. Look at what n3 has
+  in slot 1, and at what a client reads from it.
 bug: gap-applied-over
 
 cluster:

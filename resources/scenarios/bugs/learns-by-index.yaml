@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../schemas/scenario.schema.json
 format: quorum-lab/scenario
 version: 1
-title: An old leader is told (Paxos)
+title: An old leader catches up (Paxos)
 group: Planted bugs
 description: >-
-  n1 holds a value for slot 1 that nobody else has; n2 and n3 decide another one. Then n1 hears from n2 up to which slot all is chosen. Look at what
-  n1 takes for chosen in slot 1.
+  Only n1 has accepted its value for slot 1, and n2 and n3 choose a different one. Then n2 tells n1 up to
+  which slot all values are chosen. Look at which value n1 considers chosen in slot 1.
 bug: learns-by-index
 
 cluster:

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../schemas/scenario.schema.json
 format: quorum-lab/scenario
 version: 1
-title: A switch that half fails
+title: A partial switch failure
 group: Planted bugs
 description: >-
-  n1 leads, and n2 hears n3 but not n1, as in Cloudflare's outage of 2 November 2020. n1 and n3 are a majority and hear each other. Look at what
-  becomes of the leader each time that n2 has waited long enough.
+  n1 is the leader, and n2 can reach n3 but not n1, as in Cloudflare's outage of 2 November 2020. n1 and n3
+  are a connected majority. Look at what happens to the leader each time the election timeout of n2 expires.
 bug: no-check-quorum
 
 cluster:

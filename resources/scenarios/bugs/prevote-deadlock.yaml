@@ -1,11 +1,12 @@
 # yaml-language-server: $schema=../../schemas/scenario.schema.json
 format: quorum-lab/scenario
 version: 1
-title: Two nodes that ask for ever
+title: Two nodes stuck in PreVote
 group: Planted bugs
 description: >-
-  n1 comes back with the longest log and an old term, to a node with a newer term and a shorter log. Two of three are well, and either must
-  be able to lead. Look at what each asks for, and what it is answered.
+  n1 restarts with the longest log and an old term. The only other running node has a newer term and a shorter
+  log. Two of three nodes are healthy, so they must be able to elect a leader. Look at what each one requests,
+  and at the replies.
 bug: prevote-deadlock
 
 cluster:

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../schemas/scenario.schema.json
 format: quorum-lab/scenario
 version: 1
-title: A promise and a power cut (Paxos)
+title: A promise and a power failure (Paxos)
 group: Planted bugs
 description: >-
-  n3 leads. n2 loses its power while it promises n1 to accept nothing older. When it is back, n3 proposes a value. Look at what n2 has promised before
-  and after, and at how many lead.
+  n3 is the leader. n2 loses power while it promises n1 not to accept lower ballots. After n2 restarts, n3
+  proposes a value. Look at the promise of n2 before and after the restart, and at how many leaders there are.
 bug: promise-not-durable
 
 cluster:

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../schemas/scenario.schema.json
 format: quorum-lab/scenario
 version: 1
-title: Old news left out (Paxos)
+title: A promise omits chosen slots (Paxos)
 group: Planted bugs
 description: >-
-  n3 has missed what n1 and n2 have decided. n1 dies, and n3 asks n2 for its promise. Look at what n2 tells of the slots that it knows to be chosen, and
-  at what n3 puts there.
+  n3 has missed the values that n1 and n2 chose. n1 crashes, and n3 asks n2 for a promise. Look at what n2
+  reports for the slots that it knows are chosen, and at what n3 proposes there.
 bug: promise-omits-chosen
 
 cluster:

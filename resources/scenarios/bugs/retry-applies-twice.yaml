@@ -1,11 +1,12 @@
 # yaml-language-server: $schema=../../schemas/scenario.schema.json
 format: quorum-lab/scenario
 version: 1
-title: A lost answer
+title: A lost reply
 group: Planted bugs
 description: >-
-  A client counts from 1 to 2. n1 has applied that and dies before it answers, so the client asks again. Look at what becomes of the
-  same operation the second time, and what the client is told.
+  A client changes a counter from 1 to 2. n1 applies the operation and crashes before it replies, so the
+  client retries. Look at what happens to the operation the second time, and at the response that the client
+  gets.
 bug: retry-applies-twice
 
 cluster:

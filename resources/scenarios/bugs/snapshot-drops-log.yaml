@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../schemas/scenario.schema.json
 format: quorum-lab/scenario
 version: 1
-title: A snapshot of a follower
+title: A follower takes a snapshot
 group: Planted bugs
 description: >-
-  n2 holds an entry that n1 has committed, and has not heard yet that it is. It saves a snapshot, n1 dies, and n2 is elected. Look at the log
-  of n2 before and after the snapshot.
+  n2 has an entry that n1 has committed, but does not know yet that it is committed. n2 saves a snapshot, n1
+  crashes, and n2 is elected. Look at the log of n2 before and after the snapshot.
 bug: snapshot-drops-log
 
 cluster:

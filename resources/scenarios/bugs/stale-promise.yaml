@@ -1,11 +1,12 @@
 # yaml-language-server: $schema=../../schemas/scenario.schema.json
 format: quorum-lab/scenario
 version: 1
-title: An answer to an earlier question (Paxos)
+title: A promise for an earlier ballot (Paxos)
 group: Planted bugs
 description: >-
-  n1 asks for promises. The answer of n2 takes its time; meanwhile n2 and n3 decide a value. n1 asks again, nobody hears it, and the old answer
-  arrives. Look at whose promises n1 has for its second ballot.
+  n1 asks for promises, but the reply from n2 is delayed. Meanwhile n2 and n3 choose a value. n1 sends a new
+  Prepare, which reaches no node, and then the old reply arrives. Look at which promises n1 counts for its
+  second ballot.
 bug: stale-promise
 
 cluster:

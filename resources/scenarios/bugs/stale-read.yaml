@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../schemas/scenario.schema.json
 format: quorum-lab/scenario
 version: 1
-title: A read at the old leader
+title: A read from the old leader
 group: Planted bugs
 description: >-
-  n1 led and is cut off; n2 leads now and has taken a write. Somebody reads at n1, which knows of nothing. Look at whom n1 asks before it
-  answers.
+  The old leader, n1, is isolated. n2 is now the leader and has committed a write. A client reads from n1,
+  which knows nothing about this. Look at which nodes n1 contacts before it answers.
 bug: stale-read
 
 cluster:

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../schemas/scenario.schema.json
 format: quorum-lab/scenario
 version: 1
-title: A request that comes late
+title: A delayed vote request
 group: Planted bugs
 description: >-
-  n1 and n2 stand for election in the same term, each with its own vote. n1 wins, n2 follows it; only then does n1's request for a vote
-  arrive at n2. Look at what n2 answers.
+  n1 and n2 start an election in the same term, and each votes for itself. n1 wins, and n2 follows it. Only
+  then does the vote request from n1 arrive at n2. Look at how n2 replies.
 bug: step-down-clears-vote
 
 cluster:

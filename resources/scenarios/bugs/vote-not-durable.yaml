@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../schemas/scenario.schema.json
 format: quorum-lab/scenario
 version: 1
-title: A vote and a power cut
+title: A vote and a power failure
 group: Planted bugs
 description: >-
-  n2 loses its power while it votes for n1. When it is back, n3 asks for a vote in the same term. Look for how often n2 votes in term 1,
-  and how many lead it.
+  n2 loses power while it votes for n1. After n2 restarts, n3 requests its vote in the same term. Look at how
+  many times n2 votes in term 1, and at how many leaders that term has.
 bug: vote-not-durable
 
 cluster:

@@ -4,8 +4,8 @@ version: 1
 title: An empty disk under an old name
 group: Planted bugs
 description: >-
-  n1 and n2 have decided a write, and n3 has missed it. n2 loses its disk and is started again, and n3 stands for election. Look at who
-  helps n3 to lead, and what that node knows.
+  n1 and n2 have committed a write that n3 missed. n2 loses its disk and is restarted, and n3 starts an
+  election. Look at which node votes for n3, and at what that node knows.
 bug: wiped-node-rejoins
 
 cluster:
