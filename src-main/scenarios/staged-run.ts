@@ -1,4 +1,4 @@
-/** A scenario in virtual time, from its start to its last step; whoever wants to keep its events takes them as they happen. */
+/** Runs a scenario in virtual time and passes each event to a callback as it happens. */
 import type { OptionChanges, ProtocolId, ProtocolOptions } from '../consensus/protocols.ts';
 import type { NodeId } from '../consensus/replica.ts';
 import type { PlantedBug } from '../node/planted-bugs.ts';
@@ -20,37 +20,37 @@ import { SimulatedCluster } from '../control/simulated/simulated-cluster.ts';
 export interface StagedPlan {
   readonly scenario: Scenario;
   readonly nodes: readonly NodeId[];
-  /** Raft unless said. */
+  /** Defaults to Raft. */
   readonly protocol?: ProtocolId;
   readonly options: ProtocolOptions;
   readonly seed: number;
   readonly bug?: PlantedBug;
-  /** What the world is like while no fault acts; as quick as loopback and a good disk, if absent. */
+  /** Network and disk latencies while no fault is active. Defaults to loopback speed and a fast disk. */
   readonly environment?: Environment;
   readonly signal?: AbortSignal;
-  /** In virtual time, after which the run is ended, or as long as a soak goes on. */
+  /** The virtual time after which the run is stopped, or the duration of a soak test. */
   readonly forMs?: number;
-  /** From these moments on it goes on otherwise, in order. */
+  /** The forks to apply, in time order. Each one changes the run from its time onwards. */
   readonly forks?: readonly StagedFork[];
 }
 
-/** How a run goes on from a moment of another one: the command of an operator event. */
+/** The changes that a fork makes to a run. Recorded as the command of an operator event. */
 export interface StagedFork {
   readonly kind: 'fork';
   readonly from: ForkOrigin;
   readonly options?: OptionChanges;
-  /** Seed of everything random from here on. */
+  /** The seed for all random choices after the fork. */
   readonly seed?: number;
-  /** Its text; it takes the place of what was still to come. */
+  /** The text of a scenario that replaces the remaining steps. */
   readonly scenario?: string;
-  /** How long it goes on at most. */
+  /** The maximum duration after the fork. */
   readonly forMs?: number;
 }
 
-/** The scenario ended before the moment of a fork. */
+/** Thrown if the scenario ends before the time of a fork. */
 export class EndedBeforeFork extends RangeError {}
 
-/** Whoever performs now. */
+/** The scenario that is currently running. A fork can replace it. */
 interface Part {
   readonly scenario: Scenario;
   readonly ended: AbortController;
@@ -61,7 +61,7 @@ interface Part {
 
 const ORIGIN = 'fork';
 const BREATH_MS = 50;
-/** Virtual time is quick, and looking at the clock is not free. */
+/** How many simulation steps run between reads of the real clock, which are slow compared with a step. */
 const ADVANCES_A_LOOK = 100;
 
 export class StagedRun {
@@ -70,16 +70,16 @@ export class StagedRun {
   readonly #keep: (event: TraceEvent) => void;
   readonly #live: LiveState;
   readonly #seen: Seen & { notable: Seen['notable'] };
-  /** Something that somebody may wait for has happened since anybody looked. */
+  /** True if a waiting step may be affected by events since the last snapshot was published. */
   #isNews = false;
   #isWoken = true;
   #failure: string | undefined;
   #part: Part | undefined;
   #forked = 0;
-  /** Calls off the end that was set. */
+  /** Cancels the timer that ends the run. */
   #stay: () => void = () => undefined;
 
-  /** @param keep takes every event, in order */
+  /** @param keep Receives every event, in order. */
   constructor(plan: StagedPlan, keep: (event: TraceEvent) => void) {
     this.#plan = plan;
     this.#keep = keep;
@@ -96,7 +96,7 @@ export class StagedRun {
         event: (event) => this.#take(event),
         woken: () => (this.#isWoken = true),
         failed: (node, error) => {
-          // With a planted bug that may well happen, and the node is down, as a process would be.
+          // Failures are expected with a planted bug. The node stays down, as a real process would.
           if (bug !== undefined) return;
           this.#failure ??= `${node} broke its own rules: ${reasonOf(error)}`;
         },
@@ -106,14 +106,15 @@ export class StagedRun {
   }
 
   /**
-   * Virtual time goes on only while everybody waits for it. Rejects with a RangeError where the run was over before it could be forked.
+   * Runs the scenario. Virtual time advances only while every step is waiting. Rejects with a RangeError if
+   * the run ends before a fork.
    *
-   * @returns with the scenario that was performed last
+   * @returns The outcome and the last scenario that ran.
    */
   async perform(): Promise<{ scenario: Scenario; performed: Performed; reason: string }> {
     const { scenario, forMs, forks = [] } = this.#plan;
     this.cluster.start(forMs === undefined ? {} : { forMs });
-    // Everything of the moment itself belongs to what was.
+    // Fork 1 ns later, so that events exactly at the fork time belong to the original run.
     for (const fork of forks) this.cluster.at(fork.from.atNs + 1, () => this.#goOn(fork));
     this.#begin(scenario, forMs);
     this.#show();
@@ -140,7 +141,7 @@ export class StagedRun {
     const before = this.#part;
     const ended = new AbortController();
     const signal = given === undefined ? ended.signal : AbortSignal.any([ended.signal, given]);
-    // What goes on anew draws anew.
+    // A scenario started by a fork gets its own random streams.
     const of = before === undefined ? '' : ` ${this.#forked}`;
     const play = {
       ...{ scenario, seed, signal, options: this.cluster.options },
@@ -151,11 +152,11 @@ export class StagedRun {
     const performing =
       before === undefined
         ? perform(play, this.cluster, this.#live)
-        : // Once what has happened until now has been shown.
+        : // Start after the events so far have been published.
           Promise.resolve().then(() => perform(play, this.cluster, this.#live));
     const part: Part = { scenario, ended, signal, performing, isOver: false };
     this.#part = part;
-    // What it rejects with is told by who waits for it.
+    // A rejection is reported by `perform`, which awaits this promise.
     performing.then(
       () => (part.isOver = true),
       () => (part.isOver = true),
@@ -170,7 +171,7 @@ export class StagedRun {
     this.#stay = ms === undefined ? () => undefined : this.cluster.clock.after(ms, () => ended?.abort());
   }
 
-  /** From here on the run is another one. Throws a RangeError for what cannot be. */
+  /** Applies a fork at the current time. Throws a RangeError if its options are invalid. */
   #goOn(fork: StagedFork): void {
     if (this.#part?.isOver !== false) return;
     this.#isWoken = true;
@@ -187,7 +188,10 @@ export class StagedRun {
     else if (forMs !== undefined) this.#endAfter(forMs);
   }
 
-  /** Until somebody who waited can go on, or the process has to look up: nobody else is heard meanwhile, Ctrl-C included. */
+  /**
+   * Advances virtual time until a waiting step can continue, or until it is time to yield. The loop blocks
+   * the event loop, including Ctrl-C.
+   */
   #advance(): void {
     this.#isWoken = false;
     const untilMs = performance.now() + BREATH_MS;
@@ -216,7 +220,7 @@ export class StagedRun {
   }
 }
 
-/** What was waiting to be done at once has been done. */
+/** Resolves after all pending microtasks have run. */
 function drained(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve));
 }

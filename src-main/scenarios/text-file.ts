@@ -1,11 +1,11 @@
-/** A text file of the user's, whatever it is saved in. */
+/** Reads a user's text file in any supported encoding. */
 import { readFileSync } from 'node:fs';
 import { NotText, textOf } from '../trace/model/text.ts';
 
-/** A file of the user's cannot be used. The message names file, line, column and what would be right. */
+/** An error in a user's file. The message gives the file, line and column, and says what was expected. */
 export class FileError extends Error {}
 
-/** Throws {@link FileError}. */
+/** Returns the contents of a text file. Throws {@link FileError} if it cannot be read or is not text. */
 export function readText(file: string): string {
   try {
     return textOf(readFileSync(file));

@@ -1,8 +1,11 @@
-/** Texts as they were typed, where YAML makes something else of them: of `007` it makes 7, of `1.0` 1. */
+/** Preserves the literal text of scalars that YAML would convert, such as `007` to 7 or `1.0` to 1. */
 import { isAlias, isMap, isPair, isScalar, Scalar, visit, type Document, type Pair } from 'yaml';
 import { isTextOfCall } from './language/calls.ts';
 
-/** A value that YAML read in another way than it was typed. Only the place where it is used says which of both is meant. */
+/**
+ * A YAML scalar whose parsed value differs from its source text. The code that uses it decides which of the
+ * two applies.
+ */
 export class Typed {
   readonly value: unknown;
   readonly text: string;
@@ -14,13 +17,15 @@ export class Typed {
 }
 
 /**
- * Keys and values of client calls become the text that was typed, and values in the grid of an experiment {@link Typed}.
+ * Restores the source text of keys and values in client calls, and wraps converted values in an experiment's
+ * grid in {@link Typed}.
  *
- * @returns the text of the document with those keys and values in quotes, which reads the same by every version of the lab
+ * @returns The document's text with those keys and values quoted, so that every version of Quorum Lab parses
+ *   it the same way.
  */
 export function keepTyped(document: Document, text: string): string {
   const quoted: { readonly from: number; readonly to: number; readonly text: string }[] = [];
-  // A number that a call shares with another place is a text in the call alone.
+  // If a call and another field share a number through an alias, only the call treats it as text.
   visit(document, {
     Alias(_, alias, path) {
       const shared = alias.resolve(document);
@@ -68,7 +73,7 @@ function nameOf({ key }: Pair): unknown {
 function typedIn(document: Document, { key, value }: Pair): Scalar<string> | undefined {
   const scalar = isAlias(value) ? value.resolve(document) : value;
   if (!isScalar(scalar) || !isChanged(scalar)) return undefined;
-  // For a value, null says that there is none, or is refused.
+  // Keep a null value as null: it either means "no value" or is rejected by the schema.
   if (scalar.value === null && (key as Scalar).value !== 'key') return undefined;
   const typed = new Scalar(scalar.source);
   typed.range = (value as Scalar).range ?? null;

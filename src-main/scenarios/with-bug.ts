@@ -1,11 +1,14 @@
-/** A scenario that brings out a planted bug, run with another one or with none. */
+/** Replaces or removes the planted bug of a scenario. */
 import { PLANTED_BUGS, type PlantedBug } from '../node/planted-bugs.ts';
 import type { Scenario } from './scenario.ts';
 
-/** What a command line may ask for. */
+/** The valid values of the command-line option that selects a bug. */
 export const BUG_CHOICES: readonly (PlantedBug | 'none')[] = [...PLANTED_BUGS, 'none'];
 
-/** The same steps with this bug. With `none` they break nothing, so what was to be found is expected not to be. */
+/**
+ * Returns the scenario with a different planted bug. With `none`, the expected findings are replaced by
+ * `noFinding`.
+ */
 export function withBug(scenario: Scenario, bug: PlantedBug | 'none' | undefined): Scenario {
   if (bug === undefined || bug === scenario.bug) return scenario;
   if (bug !== 'none') return { ...scenario, bug };

@@ -1,4 +1,4 @@
-/** Reading a user's YAML file against a schema, with errors that say line and column. */
+/** Parses a YAML file and validates it against a schema. Errors include the line and column. */
 import { isAlias, isMap, isScalar, LineCounter, parseDocument, visit, type Node } from 'yaml';
 import type { z } from 'zod';
 import { limitOf } from '../trace/model/limit-words.ts';
@@ -9,23 +9,29 @@ const BYTES_MAX = 1024 * 1024;
 
 export interface ReadYaml<T> {
   readonly value: T;
-  /** The text to keep: as it was written, but for quotes around keys and values that YAML would make numbers of. */
+  /**
+   * The text to store: the original, with quotes added around keys and values that YAML would convert to
+   * numbers.
+   */
   readonly text: string;
 }
 
-/** Reads and checks a YAML file. Throws {@link FileError}. */
+/** Reads and validates a YAML file. Throws {@link FileError}. */
 export function readYamlFile<T>(file: string, schema: z.ZodType<T>): ReadYaml<T> {
   return readYaml(file, readText(file), schema);
 }
 
-/** Checks YAML text; `file` is only used in messages. Throws {@link FileError}. */
+/** Parses and validates YAML text. `file` is used only in error messages. Throws {@link FileError}. */
 export function readYaml<T>(file: string, text: string, schema: z.ZodType<T>): ReadYaml<T> {
   let kept = text;
   const value = check(file, text, schema, (document) => (kept = keepTyped(document, text)));
   return { value, text: kept };
 }
 
-/** The same of text that a run kept. Its keys and values are what YAML makes of them, as they were when it ran. Throws {@link FileError}. */
+/**
+ * Parses YAML text stored in a trace. Keys and values get YAML's normal conversions, as they did in the
+ * recorded run. Throws {@link FileError}.
+ */
 export function readKeptYaml<T>(file: string, text: string, schema: z.ZodType<T>): T {
   return check(file, text, schema, () => undefined);
 }
@@ -96,7 +102,7 @@ function check<T>(
   throw new FileError(`${place(offset)}: ${wordsOf(issue, path.join('.'))}.`);
 }
 
-/** Whether the offset is inside a block of text (`description: |`), which may contain Markdown. */
+/** True if the offset is inside a block scalar (`description: |`), which may contain Markdown. */
 function isInText(document: Document, offset: number): boolean {
   let isInside = false;
   visit(document, {
@@ -107,7 +113,7 @@ function isInText(document: Document, offset: number): boolean {
   return isInside;
 }
 
-/** Throws {@link FileError} for an alias that has no anchor, or that is inside the value to which it refers. */
+/** Throws {@link FileError} for an alias that has no anchor or that is inside the value it refers to. */
 function checkAliases(document: Document, place: (offset: number) => string): void {
   const anchors = new Map<string, Node>();
   visit(document, {
@@ -128,7 +134,11 @@ function checkAliases(document: Document, place: (offset: number) => string): vo
   });
 }
 
-/** @param field its place in the file; empty: the whole */
+/**
+ * Turns a schema issue into an error message.
+ *
+ * @param field The path of the field, or an empty string for the whole document.
+ */
 function wordsOf(issue: z.core.$ZodIssue, field: string): string {
   const there = field === '' ? '' : ` in ${field}`;
   if (issue.code === 'unrecognized_keys') return `unknown field "${issue.keys[0]}"${there}`;
@@ -137,14 +147,17 @@ function wordsOf(issue: z.core.$ZodIssue, field: string): string {
     if (issue.origin === 'string') return `the length of the text ${field} must be ${limit}`;
     return `${issue.origin === 'array' ? 'the number of items in ' : ''}${field} must be ${limit}`;
   }
-  // The library's default message names types of JavaScript.
+  // Replace zod's default message, which mentions JavaScript types.
   const [, expected, received] = /^Invalid input: expected (\w+), received (\w+)$/.exec(issue.message) ?? [];
   if (received === 'undefined') return `the field ${field} is missing`;
   if (received === 'null') return `the field ${field} has no value`;
   return expected === 'string' ? `${field} is a text: put it in quotes` : `${issue.message}${there}`;
 }
 
-/** Whether what is wrong at `path` is a number, true or false that stands in quotes. Takes them off. */
+/**
+ * True if the value at `path` would be a valid number or boolean without its quotes. Modifies `document` by
+ * removing the quotes.
+ */
 function isRightWithoutQuotes(
   document: Document,
   path: readonly (string | number)[],
@@ -158,7 +171,10 @@ function isRightWithoutQuotes(
   return issue === undefined || issue.path.join() !== path.join();
 }
 
-/** Throws {@link FileError} if aliases would multiply a small file into a large value. */
+/**
+ * Converts the document to plain values. Throws {@link FileError} if aliases would expand a small file into a
+ * huge value.
+ */
 function plain(document: Document, file: string): unknown {
   try {
     return document.toJS({ maxAliasCount: 100 });
@@ -167,10 +183,13 @@ function plain(document: Document, file: string): unknown {
   }
 }
 
-/** What zod says of a union that does not speak for itself. */
+/** The default zod message for a union that has no custom error. */
 const UNSAID = 'Invalid input';
 
-/** The failure that got furthest is the one the author meant; where none in a union got anywhere, the union says what it takes. */
+/**
+ * Picks the issue to report. For a union, the branch that matched furthest is probably the one the author
+ * meant. If no branch matched at all, the union's own message is used.
+ */
 function deepest(issues: readonly z.core.$ZodIssue[]): z.core.$ZodIssue | undefined {
   const issue = issues[0];
   if (issue?.code !== 'invalid_union' || issue.errors.length === 0) return issue;
@@ -185,7 +204,10 @@ function deepest(issues: readonly z.core.$ZodIssue[]): z.core.$ZodIssue | undefi
 
 type Document = ReturnType<typeof parseDocument>;
 
-/** Byte offset of the node at `path`, or of the nearest parent that exists; of its key when `ofKey`. */
+/**
+ * Returns the offset of the node at `path`, or of its nearest existing parent. With `ofKey`, returns the
+ * offset of the node's key.
+ */
 function offsetOf(document: Document, path: readonly (string | number)[], ofKey: boolean): number {
   for (let depth = path.length; depth >= 0; depth--) {
     if (ofKey && depth === path.length) {

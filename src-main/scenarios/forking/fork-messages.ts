@@ -1,30 +1,38 @@
-/** What the lab and the process that forks a simulated run say to each other (`serialization: 'advanced'`). */
+/**
+ * Messages between the lab and the child process that forks simulated runs (sent with
+ * `serialization: 'advanced'`).
+ */
 import type { ForkedSimulation, ForkSimulation } from '../../simulation/fork/fork-request.ts';
 import type { RunHeader } from '../../trace/trace-messages.ts';
 import type { ScenarioResult } from '../judge.ts';
 import type { StagedFork } from '../staged-run.ts';
 import type { SimulateAnew } from './simulate-anew.ts';
 
-/** Perform the scenario of the header once more, go on otherwise from the moment, and see that the trace is the other one up to there. */
+/**
+ * A request to replay the header's scenario, apply the fork, and verify that the new trace matches the
+ * original up to the fork point.
+ */
 export interface ForkScenario {
   kind: 'fork-scenario';
-  /** The trace of the run that is forked. */
+  /** The trace of the run to fork. */
   traceFile: string;
   fork: StagedFork;
-  /** As the first run was given it. */
+  /** The duration limit of the original run. */
   forMs?: number;
   header: RunHeader;
-  /** Where the new trace goes: into a folder that is there for it alone, and is removed with whatever else is left in it. */
+  /**
+   * The path of the new trace. Its folder is temporary and is removed afterwards with any other files in it.
+   */
   file: string;
 }
 
 export interface ForkedScenario {
-  /** Events up to the moment, the same in both traces. */
+  /** The number of events before the fork, which are identical in both traces. */
   sameEvents: number;
   result: ScenarioResult;
 }
 
-/** The only message. */
+/** A request to the fork process, which handles exactly one. */
 export type ToForker = ForkSimulation | ForkScenario | SimulateAnew;
 export type FromForker =
   | { kind: 'forked'; result: ForkedSimulation }

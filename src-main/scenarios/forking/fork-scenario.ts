@@ -1,4 +1,6 @@
-/** Forks a scenario that was run in virtual time: performs it again up to the moment, and goes on otherwise. */
+/**
+ * Forks a simulated scenario by replaying it up to the fork point and continuing with the requested changes.
+ */
 import path from 'node:path';
 import { z } from 'zod';
 import { protocolNamed, type ProtocolOptions } from '../../consensus/protocols.ts';
@@ -13,7 +15,7 @@ import { EndedBeforeFork, type StagedFork } from '../staged-run.ts';
 import { withBug } from '../with-bug.ts';
 import type { ForkedScenario, ForkScenario } from './fork-messages.ts';
 
-/** Rejects with a sentence for the user when it cannot be. */
+/** Replays and forks the scenario. Rejects with a user-facing message if that is not possible. */
 export async function forkScenario(request: ForkScenario): Promise<ForkedScenario> {
   const { traceFile, fork, forMs, header, file } = request;
   const { atNs } = fork.from;
@@ -29,7 +31,8 @@ export async function forkScenario(request: ForkScenario): Promise<ForkedScenari
   const earlier = forksBefore(traceFile, atNs);
   const run = await recordSimulated({ ...plan, forks: [...earlier, fork] }).catch(async (error: unknown) => {
     if (error instanceof EndedBeforeFork) {
-      // Either the recorded run had ended too, or the replay took another course. Only a trace of the replay shows which.
+      // Either the recorded run also ended before the fork, or the replay diverged. Record the replay to find
+      // out which.
       await recordSimulated({ ...plan, forks: earlier }).catch(asMismatch);
       demandSamePrefix(traceFile, file, atNs);
     }
@@ -39,7 +42,9 @@ export async function forkScenario(request: ForkScenario): Promise<ForkedScenari
   return { sameEvents, result: await judgeSimulated(run) };
 }
 
-/** The recorded run reached every fork that its trace lists. */
+/**
+ * Reports an early end as a replay mismatch, since the recorded run reached every fork that its trace lists.
+ */
 function asMismatch(error: unknown): never {
   if (!(error instanceof EndedBeforeFork)) throw error;
   throw new ReplayMismatch('The replay ends earlier than the trace.', { cause: error });
@@ -54,7 +59,7 @@ const forkForm = z.strictObject({
   forMs: z.number().optional(),
 });
 
-/** How a run was forked itself, each time, up to the moment. Throws where that cannot be read. */
+/** Returns the earlier forks recorded in the trace up to `atNs`. Throws if one cannot be parsed. */
 function forksBefore(traceFile: string, atNs: Nanoseconds): StagedFork[] {
   const trace = new TraceConnection(traceFile, { anyVersion: true });
   try {
@@ -71,7 +76,10 @@ function forksBefore(traceFile: string, atNs: Nanoseconds): StagedFork[] {
   }
 }
 
-/** What is recorded again must be the same text, and a schema would put its fields into another order. */
+/**
+ * Validates a recorded fork but returns the original object. The replay must record identical text, and the
+ * schema would reorder the fields.
+ */
 function asRecorded(text: string): StagedFork {
   const fork = JSON.parse(text) as StagedFork;
   forkForm.parse(fork);

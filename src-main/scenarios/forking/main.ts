@@ -1,4 +1,4 @@
-/** Entry of the process that simulates runs for the lab: forks of one, or one anew. */
+/** Entry point of the child process that runs and forks simulations for the lab. */
 import { answerOnce } from '../../runtime/forked.ts';
 import { forkTrace } from '../../simulation/fork/fork-trace.ts';
 import { ReplayMismatch } from '../../simulation/fork/same-prefix.ts';

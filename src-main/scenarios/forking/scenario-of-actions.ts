@@ -8,11 +8,12 @@ import { ForkRefused, type PreparedFork } from '../fork.ts';
 import { parseScenario, type Scenario } from '../scenario.ts';
 
 /**
- * Places such as `@0` are resolved once, at the moment of the fork.
+ * Builds a scenario from the actions. Relative node references such as `@0` are resolved once, at the fork
+ * point.
  *
- * @param actions their times count from the start of the first run, and are all after the moment
- * @param forNs the minimum duration of the fork
- * @throws ForkRefused for an action that only the simulation can perform
+ * @param actions The actions after the fork point, timed from the start of the original run.
+ * @param forNs The minimum duration of the fork.
+ * @throws ForkRefused if an action is only available in the simulation.
  */
 export function scenarioOfActions(
   actions: readonly Action[],

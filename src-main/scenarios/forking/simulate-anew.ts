@@ -1,4 +1,4 @@
-/** Simulates a run from its beginning, in a process of its own: it may take minutes. */
+/** Simulates a run from the start. This runs in a child process because it can take minutes. */
 import path from 'node:path';
 import { protocolNamed, type ProtocolOptions } from '../../consensus/protocols.ts';
 import { PLANTED_BUGS } from '../../node/planted-bugs.ts';
@@ -10,18 +10,21 @@ import { runSimulated } from '../run-simulated.ts';
 import { readKeptScenario } from '../scenario.ts';
 import { withBug } from '../with-bug.ts';
 
-/** Run the schedule, or where there is none perform the scenario of the header. */
+/** A request to run the schedule or, if there is none, the scenario in the header. */
 export interface SimulateAnew {
   kind: 'simulate';
   schedule?: Schedule;
-  /** For a scenario: how long it goes on at most. */
+  /** The maximum duration. Applies only to scenarios. */
   forMs?: number;
   header: RunHeader;
-  /** Where the trace goes: into a folder that is there for it alone. */
+  /** The path of the trace, in a folder reserved for this request. */
   file: string;
 }
 
-/** Null of a schedule, which expects nothing. Rejects with a sentence for the user when it cannot be. */
+/**
+ * Simulates the run and returns the scenario's result, or null for a schedule, which has no expectations.
+ * Rejects with a user-facing message on failure.
+ */
 export async function simulateAnew(request: SimulateAnew): Promise<ScenarioResult | null> {
   const { schedule, forMs, header, file } = request;
   const folder = path.dirname(file);

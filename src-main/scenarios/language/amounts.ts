@@ -1,4 +1,4 @@
-/** Durations, shares and distributions as a scenario writes them. */
+/** Schemas for durations, fractions and distributions in scenario files. */
 import { z } from 'zod';
 import type { Distribution } from '../../trace/model/faults/fault.ts';
 import { REGIONS } from '../../trace/model/faults/regions.ts';
@@ -7,7 +7,7 @@ import { durationSchema, negativeWords } from './durations.ts';
 
 export const region = z.enum(REGIONS, `a region is one of ${REGIONS.join(', ')}`);
 
-/** Milliseconds; negative is back in time. */
+/** A duration that may be negative. Parses to milliseconds. */
 export const signedDuration = z.string('a duration such as 250ms or -2s').transform((text, context) => {
   const sign = text.startsWith('-') ? -1 : 1;
   const ms = parseDuration(text.replace(/^[+-]/, ''));
@@ -16,12 +16,12 @@ export const signedDuration = z.string('a duration such as 250ms or -2s').transf
   return z.NEVER;
 });
 
-/** How long something takes or how far apart it comes, which is not no time at all. */
+/** A duration greater than zero. */
 export const someTime = durationSchema.refine((ms) => ms > 0, { error: 'is more than 0', abort: true });
 
 export const shareText = z.union([z.string(), z.number()], { error: 'a share such as 10% or 0.1' });
 
-/** A number from 0 to 1: `10%` or `0.1`. */
+/** A fraction greater than 0 and at most 1, written as `10%` or `0.1`. */
 export const shareSchema = shareText.transform((value, context) => {
   const percent = typeof value === 'string' ? /^(\d+(?:\.\d+)?)\s*%$/.exec(value.trim())?.[1] : undefined;
   const share =
@@ -56,7 +56,7 @@ const forms = z.union(
   },
 );
 
-/** `20ms`, `{ normal: { mean: 20ms, deviation: 5ms } }`. */
+/** A distribution of durations, such as `20ms` or `{ normal: { mean: 20ms, deviation: 5ms } }`. */
 export const distributionForm = forms.transform((form, context): Distribution => {
   if (typeof form === 'number') return { kind: 'fixed', ms: form };
   if ('uniform' in form) {
@@ -75,7 +75,9 @@ export const distributionForm = forms.transform((form, context): Distribution =>
   return { kind: 'wan', ...form.wan };
 });
 
-/** From and to, drawn from between; `1s` is both. Milliseconds. */
+/**
+ * A range to pick random durations from, in milliseconds. A single duration such as `1s` sets both bounds.
+ */
 export const rangeForm = z
   .union([durationSchema, z.strictObject({ min: durationSchema, max: durationSchema })], {
     error: ({ input }) =>
@@ -89,7 +91,10 @@ export const rangeForm = z
   });
 export type RangeMs = z.infer<typeof rangeForm>;
 
-/** Drawn from between; a heartbeat is as long as the nodes' options have it then. */
+/**
+ * A random delay between `min` and `max`. The `heartbeats` unit uses the heartbeat interval in effect when
+ * the step runs.
+ */
 export interface Rest {
   readonly min: number;
   readonly max: number;
@@ -103,7 +108,7 @@ export const restText = z.union([z.string(), z.number()], {
 const HEARTBEATS = /^(\d+(?:\.\d+)?)(?:\s+to\s+(\d+(?:\.\d+)?))?\s+heartbeats?$/;
 const BETWEEN = /^(.+?)\s+to\s+(.+)$/;
 
-/** `2s`, `1s to 2s`, `2 to 3 heartbeats`. */
+/** A step's delay: `2s`, `1s to 2s` or `2 to 3 heartbeats`. */
 export const restForm = restText.transform((given, context): Rest => {
   const text = String(given).trim();
   const [, least, most = least] = HEARTBEATS.exec(text) ?? [];

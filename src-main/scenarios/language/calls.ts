@@ -1,4 +1,4 @@
-/** What a client does in a step, and what is expected of its answer. */
+/** Schemas for client calls in steps, including the expected reply. */
 import { z } from 'zod';
 import { oneTarget } from './names.ts';
 
@@ -16,12 +16,12 @@ const value = z
 const outcome = z.enum(['ok', 'fail', 'unknown'], 'an outcome is ok, fail or unknown').optional();
 
 const how = {
-  /** Asked first; the others are found by redirection. */
+  /** The node to contact first. The client follows redirects to other nodes. */
   node: oneTarget.optional(),
-  /** Nobody but that node is asked, and what it refuses stays refused. */
+  /** If true, only `node` is contacted, and a rejected call is not retried elsewhere. */
   only: z.boolean('true or false').optional(),
   outcome,
-  /** Goes on at once; the step is done when the operation has begun. */
+  /** If false, the step finishes as soon as the operation has started. */
   awaited: z.boolean('true or false').optional(),
 };
 
@@ -35,12 +35,14 @@ export const casForm = z.strictObject({ key, from: value, to: value, ...how }).r
 export const getForm = z
   .strictObject({
     key,
-    /** As the options of the cluster say, if absent. `stale`: whatever the node asked holds. */
+    /** The read mode. Defaults to the cluster's option. `stale` returns whatever the contacted node has. */
     read: z.enum(['log', 'read-index', 'lease', 'stale'], 'log, read-index, lease or stale').optional(),
     ...how,
-    /** null: nothing is there. */
+    /** The expected value. Null means that the key does not exist. */
     value: z.union([value, z.null()]).optional(),
-    /** Whether it is what this scenario's last acknowledged write to the key left there. */
+    /**
+     * Whether the read is expected to return the value of this scenario's last acknowledged write to the key.
+     */
     answer: z.enum(['current', 'stale'], 'an answer is current or stale').optional(),
   })
   .refine(isNamed, UNNAMED);
@@ -51,7 +53,11 @@ export type CallForm<F extends CallField> = z.infer<(typeof CALL_FORMS)[F]>;
 
 const TEXTS: readonly unknown[] = ['key', 'value', 'from', 'to'];
 
-/** Whether a field that lies there holds a text, whatever it looks like. @param path of a scenario, or the end of one */
+/**
+ * True if the field at `path` is a key or value of a client call, and therefore always a string.
+ *
+ * @param path The field's path in the scenario, or a suffix of it.
+ */
 export function isTextOfCall(path: readonly unknown[]): boolean {
   return TEXTS.includes(path.at(-1)) && Object.hasOwn(CALL_FORMS, String(path.at(-2)));
 }

@@ -1,6 +1,6 @@
 /**
- * Conditions of a step, as sentences: `n2 is leader`, `entry 100 committed`, `n2 truncates`, `cut is over`. Terms and entries may be called
- * what Paxos calls them: `ballot 201 reached`, `slot 1 chosen`.
+ * Parses condition phrases such as `n2 is leader`, `entry 100 committed`, `n2 truncates` and `cut is over`.
+ * The Paxos names for terms and entries also work: `ballot 201 reached`, `slot 1 chosen`.
  */
 import { z } from 'zod';
 import type { Target } from './names.ts';
@@ -17,9 +17,12 @@ const STAGES = {
   applied: 'applied',
 } as const;
 
-/** `where`: on which node; absent: on any; `everywhere`: on every one that runs. */
+/**
+ * A parsed condition. `where` names a node, or is `everywhere` for all running nodes. If it is absent, any
+ * node matches.
+ */
 export type Condition =
-  /** Something that happens: since the step before was done. */
+  /** Event conditions, which look at what has happened since the previous step finished. */
   | { readonly kind: 'elected' }
   | { readonly kind: 'campaigns'; readonly node?: Target }
   | { readonly kind: 'truncates'; readonly node?: Target }
@@ -27,16 +30,16 @@ export type Condition =
   | { readonly kind: 'snapshot'; readonly stage: 'installed' | 'saved'; readonly node?: Target }
   | { readonly kind: 'configuration'; readonly stage: 'committed' }
   | { readonly kind: 'operations'; readonly atLeast: number }
-  /** Somebody was elected whom nobody had told to stand. */
+  /** A node won an election that was started by its own timeout, not by a command. */
   | { readonly kind: 'elected-by-timeout' }
-  /** How things stand. */
+  /** State conditions, which look at the current state of the cluster. */
   | { readonly kind: 'no-leader' }
   | { readonly kind: 'any-leader' }
-  /** Two that run, of different terms. */
+  /** Two running nodes are leaders of different terms. */
   | { readonly kind: 'two-leaders' }
-  /** Exactly so many. */
+  /** Exactly `count` nodes have this status. */
   | { readonly kind: 'so-many'; readonly count: number; readonly status: 'up' | 'down' | 'paused' }
-  /** The leader's log begins behind its own. */
+  /** The leader has compacted entries that this node still needs. */
   | { readonly kind: 'needs-snapshot'; readonly node: Target }
   | { readonly kind: 'role'; readonly node: Target; readonly role: RoleName }
   | { readonly kind: 'status'; readonly node: Target; readonly status: 'up' | 'down' | 'paused' }
@@ -53,7 +56,7 @@ export type Condition =
   | { readonly kind: 'connected'; readonly node: Target | 'everybody' }
   | { readonly kind: 'joint' }
   | { readonly kind: 'over'; readonly fault: string | 'all' }
-  /** One of these at least. */
+  /** At least one of the conditions holds. */
   | { readonly kind: 'either'; readonly of: readonly Condition[] };
 
 const NODE = String.raw`(leader|follower|n[1-9]|\$[a-z][a-z0-9-]*)`;
@@ -63,7 +66,7 @@ type Reading = readonly [
   form: string,
   example: string,
   read: (parts: readonly (string | undefined)[]) => Condition,
-  /** What the example does not show. */
+  /** A note for the manual on what the example does not show. */
   says?: string,
 ];
 
@@ -181,7 +184,10 @@ const READINGS: readonly Reading[] = [
 
 const PATTERNS = READINGS.map(([form, , read]) => [new RegExp(`^${form}$`), read] as const);
 
-/** These count from the last step that did something; all others are about how things stand. */
+/**
+ * Conditions that count events since the last step that took an action. All other conditions test the current
+ * state.
+ */
 const HAPPENINGS: ReadonlySet<Condition['kind']> = new Set([
   'elected',
   'elected-by-timeout',
@@ -193,7 +199,7 @@ const HAPPENINGS: ReadonlySet<Condition['kind']> = new Set([
   'operations',
 ]);
 
-/** One of each kind, for people who look them up. */
+/** One example of each kind of condition, for the manual. */
 export const CONDITIONS = READINGS.map(([, example, , says = '']) => {
   const condition = readCondition(example);
   return { example, says, happens: condition !== undefined && HAPPENINGS.has(condition.kind) };
@@ -204,7 +210,7 @@ export const CONDITION_EXAMPLES: readonly string[] = [
   'n2 is leader or n1 is down',
 ];
 
-/** undefined for a sentence that says nothing known. */
+/** Parses a condition phrase. Returns undefined if the phrase is not recognized. */
 export function readCondition(sentence: string): Condition | undefined {
   const text = sentence.trim().replace(/\s+/g, ' ');
   const parts = text.split(' or ');
@@ -219,7 +225,7 @@ export function readCondition(sentence: string): Condition | undefined {
   return undefined;
 }
 
-/** A condition with its sentence, for messages. */
+/** A parsed condition together with its source phrase. */
 export type Awaited = Condition & { readonly sentence: string };
 
 export const conditionText = z.string(`a condition is a sentence such as "n2 is leader"`);
@@ -234,13 +240,13 @@ export const conditionForm = conditionText.transform((sentence, context): Awaite
   return z.NEVER;
 });
 
-/** The names of faults for whose end it waits. */
+/** Returns the names of the faults whose end the condition waits for. */
 export function faultsOfCondition(condition: Condition): readonly string[] {
   if (condition.kind === 'either') return condition.of.flatMap(faultsOfCondition);
   return condition.kind === 'over' ? [condition.fault] : [];
 }
 
-/** The nodes that it names. */
+/** Returns the nodes that the condition refers to. */
 export function targetsOfCondition(condition: Condition): readonly Target[] {
   if (condition.kind === 'either') return condition.of.flatMap(targetsOfCondition);
   const named = [

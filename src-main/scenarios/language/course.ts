@@ -1,4 +1,6 @@
-/** Walks through a scenario's steps before anything runs: who would be there, who would take part, and what could not be done. */
+/**
+ * Validates a scenario's steps before it runs, by tracking which nodes, members and names exist at each step.
+ */
 import { isVoter } from '../../consensus/members.ts';
 import {
   changeConfiguration,
@@ -14,13 +16,16 @@ import { targetsIn } from './faults.ts';
 import { isGivenName, type Target } from './names.ts';
 import { callIn, CHANGES, changesMembership, faultIn, type ScenarioStep } from './step.ts';
 
-/** What is wrong, and where: the path of a field below `steps` or `expect`. */
+/** A validation error and the path of its field under `steps` or `expect`. */
 export interface CourseFlaw {
   readonly path: readonly (string | number)[];
   readonly message: string;
 }
 
-/** The first step that cannot be done, or expectation that speaks of nothing, if there is one. */
+/**
+ * Returns an error for the first step that cannot run or expectation that refers to something undefined.
+ * Returns undefined if all are valid.
+ */
 export function flawOfCourse(
   nodes: number,
   steps: readonly ScenarioStep[],
@@ -53,9 +58,12 @@ class Course {
   readonly #present: Set<NodeId>;
   readonly #removed = new Set<NodeId>();
   readonly #leaving: NodeId[] = [];
-  /** undefined once a step leaves open whom it concerns. */
+  /**
+   * The membership at the current step. Undefined once it depends on something that is only known at run
+   * time.
+   */
   #configuration: Configuration | undefined;
-  /** Names that steps gave to nodes, faults and operations. */
+  /** The node aliases that `let` steps have defined so far. */
   readonly #bound = new Set<string>();
   readonly #faults = new Set<string>();
 
@@ -111,7 +119,7 @@ class Course {
       const flaw = this.walk(steps, [...path, 'parallel', at]);
       if (flaw !== undefined) return flaw;
     }
-    // How often, or in which order, is not known here.
+    // The number of iterations and the order of parallel steps are not known until run time.
     const within = [...(repeat?.steps ?? []), ...(parallel ?? []).flat()];
     if (within.some((each) => changesMembership(each) || each.replace !== undefined))
       this.#configuration = undefined;
@@ -198,7 +206,8 @@ class Course {
 
   #change(step: ScenarioStep): Flaw | undefined {
     const { add = [], remove = [], replace, leave, transition } = step;
-    // Nobody waits to see what the leader says, and nobody is stopped.
+    // The step does not wait for the leader's reply and stops no nodes, so the resulting membership is
+    // unknown.
     if (step.awaited === false) {
       this.#configuration = undefined;
       return undefined;
@@ -236,7 +245,10 @@ class Course {
     return undefined;
   }
 
-  /** Nodes that a joint change removes take part until it is left. */
+  /**
+   * Removes nodes from the cluster. With an explicit joint change, they remain until the joint configuration
+   * is left.
+   */
   #depart(names: readonly string[], transition: ScenarioStep['transition']): void {
     if (transition === 'joint-explicit') {
       this.#leaving.push(...names);
@@ -250,7 +262,7 @@ class Course {
 
 type Named = readonly [field: string, name: Target | undefined];
 
-/** Every word for a node in a step, with the field where it stands. */
+/** Returns every node reference in a step, with the field it appears in. */
 export function nodesNamedIn(step: ScenarioStep): readonly Named[] {
   const { wait, when, promote = [], demote = [], remove = [], stable } = step;
   return [
@@ -295,7 +307,10 @@ function changesOf({ add = [], promote = [], demote = [], remove = [] }: Scenari
   ];
 }
 
-/** The field with the node that a refusal speaks of; else the first. */
+/**
+ * Returns the field to report a rejected membership change at: the one that contains a node named in the
+ * message, or else the last one present.
+ */
 function fieldOf(step: ScenarioStep, refusal: string): string {
   const given = CHANGES.filter((change) => step[change] !== undefined);
   const speaksOf = (name: string) => new RegExp(`\\b${name}\\b`).test(refusal);

@@ -1,12 +1,12 @@
-/** Durations in files. */
+/** The schema for durations in files. */
 import { z } from 'zod';
 import { DURATION_MS_MAX, parseDuration } from '../duration.ts';
 
-/** A number is taken in only to say that its unit is missing. */
+/** The raw input. Numbers are accepted here only so that the error can say that the unit is missing. */
 export const durationText = z.union([z.string(), z.number()], { error: 'a duration such as 250ms or 2s' });
 export const DURATION_PATTERN = String.raw`^\d+(\.\d+)?\s*(us|ms|s|min|m|h)$`;
 
-/** What to say of a duration below zero; undefined of anything else. */
+/** Returns an error message if the value is a negative duration, and undefined otherwise. */
 export function negativeWords(value: unknown): string | undefined {
   const isNegative = typeof value === 'string' && parseDuration(value.trim().replace(/^-/, '')) !== undefined;
   return isNegative && value.trim().startsWith('-')
@@ -14,7 +14,7 @@ export function negativeWords(value: unknown): string | undefined {
     : undefined;
 }
 
-/** A duration in a file; milliseconds once parsed. */
+/** A duration in a file. Parses to milliseconds. */
 export const durationSchema = durationText.transform((value, context) => {
   const ms = typeof value === 'string' ? parseDuration(value) : undefined;
   if (ms !== undefined && ms <= DURATION_MS_MAX) return ms;

@@ -1,4 +1,4 @@
-/** When each expectation is met, for people who look it up. */
+/** Reference text for the manual that says when each expectation is met. */
 import type { Expectation } from './expectation.ts';
 import type { Explained } from './step-words.ts';
 

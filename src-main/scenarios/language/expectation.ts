@@ -1,4 +1,4 @@
-/** What may be expected: here and now, in a step, or of the whole run. */
+/** The schema for expectations, which apply either at a step or to the whole run. */
 import { z } from 'zod';
 import { withLimits } from '../../trace/model/limit-words.ts';
 import { LINEARIZABILITY, RULE_IDS } from '../../checks/model/rule-book.ts';
@@ -13,7 +13,7 @@ const count = z.int(withLimits('a number')).min(0, 'not negative').max(1_000_000
 const during = givenName;
 const only = (literal: true) => z.literal(literal, 'only true makes sense');
 
-/** A time from now on, or the time that a fault of that name acted. */
+/** An interval: either a duration that starts at the step, or the active period of a named fault. */
 const stretch = <S extends z.core.$ZodShape>(more: S) =>
   z
     .union(
@@ -57,15 +57,15 @@ const ruleId = z.enum(FINDINGS, `a rule is one of ${FINDINGS.join(', ')}`);
 const shape = {
   newLeaderWithin: durationSchema.optional(),
   acknowledgedWritesLost: z.literal(0, 'only 0 makes sense: no acknowledged write may be lost').optional(),
-  /** This node, or any. */
+  /** The node that is expected to be the leader, or `any`. */
   leader: z.union([z.literal('any'), nodeName], { error: 'a leader is any or a node such as n2' }).optional(),
-  /** The last that was committed. */
+  /** The expected members of the last committed configuration. */
   configuration: configuration.optional(),
-  /** At the end each member has a snapshot, and its log begins later than the first entry. */
+  /** At the end of the run, every member has a snapshot and has compacted its log. */
   logCompacted: only(true).optional(),
-  /** From now on. */
+  /** There is a leader within this time. */
   leaderWithin: durationSchema.optional(),
-  /** For so long nobody, or none of these nodes, leads or is elected. */
+  /** No node (or none of the listed nodes) is leader or is elected during this time. */
   noLeader: z
     .union(
       [durationSchema, z.strictObject({ for: durationSchema, among: z.array(oneTarget).min(1).max(9) })],
@@ -75,15 +75,15 @@ const shape = {
     )
     .transform((form) => (typeof form === 'number' ? { for: form, among: undefined } : form))
     .optional(),
-  /** No write is acknowledged; those that were under way get `after` to end. */
+  /** No write is acknowledged. Writes that are in flight get `after` to finish. */
   writesStop: stretch({ after: durationSchema.optional() }).optional(),
   writesGoOn: stretch({ atLeast: count.optional() }).optional(),
   logsIdentical: only(true).optional(),
-  /** The terms of a node's entries, from the first one in its log on. */
+  /** The terms of a node's log entries, starting with the first entry that has not been compacted. */
   log: z
     .strictObject({ node: oneTarget, terms: z.array(z.int(withLimits('a term')).min(0)).max(200) })
     .optional(),
-  /** At least one of several; that the others are found too is no harm. */
+  /** At least one of these rules is violated. Violations of the other listed rules are allowed. */
   finding: z
     .union([z.literal('any'), ruleId, z.array(ruleId).min(1)], {
       error: `a finding is any, or of ${FINDINGS.join(', ')}`,
@@ -91,18 +91,18 @@ const shape = {
     .transform((given) => (Array.isArray(given) ? given : given === 'any' ? [...FINDINGS] : [given]))
     .optional(),
   noFinding: only(true).optional(),
-  /** A write that is invoked from now on is committed. */
+  /** A write that starts after this step is committed within this time. */
   commitWithin: durationSchema.optional(),
   noLeaderChange: stretch({}).optional(),
   leaderChanges: bounds.optional(),
-  /** Terms that candidates stood in and nobody won. */
+  /** Bounds on the number of terms that had a candidate but no winner. */
   termsWithoutLeader: bounds.optional(),
-  /** Where nobody leads: ballots that a higher one stopped. */
+  /** For basic Paxos: bounds on the number of ballots preempted by a higher ballot. */
   ballotsOutbid: bounds.optional(),
   gaps: z.literal(0, 'only 0 makes sense').optional(),
-  /** No process of the run ever held more. */
+  /** No process of the run ever used this much memory. */
   memoryUnder: sizeSchema.optional(),
-  /** It is down, and its last sentence holds this text. */
+  /** The node is down, and its last error message contains `saying`. */
   nodeDown: z.strictObject({ node: oneTarget, saying: z.string().min(1).optional() }).optional(),
   that: conditionForm.optional(),
 };
@@ -111,7 +111,10 @@ export const EXPECTATIONS = Object.keys(shape) as readonly (keyof typeof shape)[
 export const expectationForm = z
   .strictObject({
     ...shape,
-    /** Only where this protocol runs: the same steps may end otherwise with another one. */
+    /**
+     * Restricts the expectation to one protocol, since the same steps can have a different outcome under
+     * another.
+     */
     under: z.enum(PROTOCOL_IDS, `a protocol is ${PROTOCOL_IDS.join(' or ')}`).optional(),
   })
   .refine(
@@ -122,12 +125,14 @@ export const expectationForm = z
   );
 export type Expectation = z.infer<typeof expectationForm>;
 
-/** @param protocol of a run; one that this lab does not know is none that a scenario names */
+/**
+ * True if the expectation applies to a run with this protocol. An unknown protocol matches no `under` clause.
+ */
 export function isExpectedUnder({ under }: Expectation, protocol: string): boolean {
   return under === undefined || under === protocol;
 }
 
-/** Judged when all is over, from the trace and the disks. */
+/** Expectations that are evaluated from the trace and the disks after the run has ended. */
 const OF_THE_WHOLE = [
   'newLeaderWithin',
   'acknowledgedWritesLost',

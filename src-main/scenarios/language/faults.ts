@@ -1,6 +1,7 @@
 /**
- * Faults as a step of a scenario writes them, over the faults of the model: what is left open (who leads, which half) is filled in when
- * the step comes. `fault: { type: … }` takes one as the model has it, which is how runs by hand are written down.
+ * Schemas for the faults in scenario steps. Symbolic targets, such as the leader or a random half, are
+ * resolved when the step runs. `fault: { type: … }` takes a fault in the trace model's format, and is used by
+ * scenarios generated from interactive runs.
  */
 import { z } from 'zod';
 import { withLimits } from '../../trace/model/limit-words.ts';
@@ -28,7 +29,7 @@ export type PartitionShape =
   | { readonly bridge: Target }
   | { readonly links: readonly LinkChoice[] };
 
-/** A fault with what is still open. */
+/** A fault whose target nodes and links have not been resolved yet. */
 export type FaultDraft =
   | { readonly kind: 'links'; readonly on: readonly LinkChoice[]; readonly fault: OnLinks }
   | { readonly kind: 'node'; readonly node: Target; readonly fault: OnNode }
@@ -58,7 +59,7 @@ function onNode(node: Target, fault: OnNode): FaultDraft {
   return { kind: 'node', node, fault };
 }
 
-/** `rest`: everybody who is in no other group. */
+/** A member of a partition group. `rest` means all nodes that are in no other group. */
 const grouped = z.union([z.literal('rest'), faultTarget], {
   error: 'in a group are leader, follower, followers, random, rest or nodes such as n2',
 });
@@ -124,7 +125,7 @@ const death = z
     return onNode(node, { type: 'kill', point, ...(times === undefined ? {} : { nth: times }) });
   });
 
-/** Faults that need no more than a node. */
+/** Returns the schema for a fault whose only parameter is its target node. */
 function plain(
   type: 'stop' | 'pause' | 'slow-apply' | 'clock-freeze' | 'lying-disk' | 'stale-disk' | 'wiped-disk',
 ) {
@@ -172,7 +173,7 @@ const bitRot = z
     });
   });
 
-/** Each by the field of a step that names it. */
+/** The schema of each fault, keyed by its field name in a step. */
 export const FAULT_FORMS = {
   partition: partitionForm,
   delay: delayForm,
@@ -273,7 +274,7 @@ export const FAULT_FORMS = {
 export type FaultField = keyof typeof FAULT_FORMS;
 export const FAULT_FIELDS = Object.keys(FAULT_FORMS) as readonly FaultField[];
 
-/** The targets that a draft names, for who must be there. */
+/** Returns the nodes that a fault refers to, so that their existence can be validated. */
 export function targetsIn(draft: FaultDraft): readonly Target[] {
   const ofLinks = (choices: readonly LinkChoice[]): Target[] =>
     choices.flatMap(({ from, to }) => [from, to].filter((end) => end !== undefined));

@@ -1,4 +1,7 @@
-/** What stands at the top of a scenario file, and what a random nemesis takes. The compiler misses a field that is not here. */
+/**
+ * Reference text for the top-level fields of a scenario and for the nemesis. A field that is missing here
+ * causes a compile error.
+ */
 import type { Scenario } from '../scenario.ts';
 import type { NemesisPlan } from './nemesis.ts';
 

@@ -1,4 +1,4 @@
-/** The JSON Schema of scenarios, for editors that complete and check while one writes. */
+/** Generates the JSON Schema for scenarios, which editors use for completion and validation. */
 import { z } from 'zod';
 import { DURATION_PATTERN, durationText } from './durations.ts';
 import { profileNames } from '../profile.ts';
@@ -8,7 +8,7 @@ import { restText, shareText } from './amounts.ts';
 import { CONDITION_EXAMPLES, conditionText } from './condition.ts';
 import { linkText } from './links.ts';
 
-/** What text stands for that a schema of types cannot tell. */
+/** Patterns and examples for string formats that cannot be derived from the zod types. */
 const TEXTS: readonly (readonly [schema: z.core.$ZodType, says: object])[] = [
   [durationText, { type: 'string', pattern: DURATION_PATTERN, examples: ['250ms', '2s'] }],
   [sizeInput, { type: 'string', pattern: SIZE_PATTERN, examples: ['750 MB', '2 GB'] }],
@@ -41,7 +41,7 @@ const TEXTS: readonly (readonly [schema: z.core.$ZodType, says: object])[] = [
   ],
 ];
 
-/** The same for every file that speaks the language of scenarios. */
+/** Converts a zod schema to JSON Schema. Used for every file format that builds on the scenario language. */
 export function jsonSchemaOf(schema: z.ZodType): object {
   return z.toJSONSchema(schema, {
     io: 'input',
@@ -58,7 +58,10 @@ export function jsonSchemaOf(schema: z.ZodType): object {
   });
 }
 
-/** Describes what a file may hold. What depends on other parts of it (who is there at which step) only its reader can tell. */
+/**
+ * Returns the JSON Schema for scenario files. Rules that span fields, such as which nodes exist at a step,
+ * are checked only by the parser.
+ */
 export function scenarioJsonSchema(): object {
   return {
     ...jsonSchemaOf(scenarioSchema),

@@ -1,11 +1,17 @@
-/** Links as a scenario names them: `all`, `from leader`, `to n2`, `of n3` (both ways), `between n1 and n2`, `n1>n2`. */
+/**
+ * Parses link selectors: `all`, `from leader`, `to n2`, `of n3` (both directions), `between n1 and n2`,
+ * `n1>n2`.
+ */
 import { z } from 'zod';
 import type { NodeId } from '../../consensus/replica.ts';
 import { allLinks, linksBetween } from '../../trace/model/faults/links.ts';
 import type { LinkName } from '../../trace/model/faults/fault.ts';
 import type { Target } from './names.ts';
 
-/** Directed links from one of `from` to one of `to`; an absent end is everybody. `both`: and back. */
+/**
+ * Selects the directed links from `from` to `to`. An absent end matches every node, and `both` adds the
+ * reverse direction.
+ */
 export interface LinkChoice {
   readonly from?: Target;
   readonly to?: Target;
@@ -37,7 +43,7 @@ export const linkForm = z
     }),
   );
 
-/** A sentence for what names no links. */
+/** Parses a link selector. Returns an error message if it is invalid. */
 function readLinks(text: string): LinkChoice | string {
   for (const [pattern, choice] of PHRASES) {
     const match = pattern.exec(text.trim());
@@ -49,7 +55,10 @@ function readLinks(text: string): LinkChoice | string {
   return `"${text}" names no links; ${WHAT}`;
 }
 
-/** Each link once. `resolve` says which nodes a target is; one that is nobody gives no links. */
+/**
+ * Returns the selected links without duplicates. `resolve` maps a target to nodes; a target that matches no
+ * node selects no links.
+ */
 export function chosenLinks(
   choices: readonly LinkChoice[],
   nodes: readonly NodeId[],
