@@ -98,7 +98,7 @@ export class StagedRun {
         failed: (node, error) => {
           // Failures are expected with a planted bug. The node stays down, as a real process would.
           if (bug !== undefined) return;
-          this.#failure ??= `${node} broke its own rules: ${reasonOf(error)}`;
+          this.#failure ??= `${node} violated an internal invariant: ${reasonOf(error)}`;
         },
       },
     );
@@ -124,14 +124,14 @@ export class StagedRun {
       this.#advance();
     }
     const part = this.#part;
-    if (part === undefined) throw new Error('nobody performs');
+    if (part === undefined) throw new Error('no scenario is running');
     if (this.#forked < forks.length)
       throw new EndedBeforeFork(
-        `The scenario was over at ${(this.cluster.nowNs / 1e9).toFixed(3)} s. Fork the run before that.`,
+        `The scenario finished at ${(this.cluster.nowNs / 1e9).toFixed(3)} s. Fork the run at an earlier time.`,
       );
     const performed = await part.performing;
     const failure = performed.failure ?? this.#failure ?? null;
-    const reason = failure ?? (part.signal.aborted ? 'stopped by the user' : 'the scenario was over');
+    const reason = failure ?? (part.signal.aborted ? 'stopped by the user' : 'the scenario finished');
     this.cluster.stop(reason);
     return { scenario: part.scenario, performed: { ...performed, failure }, reason };
   }

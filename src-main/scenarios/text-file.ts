@@ -17,10 +17,10 @@ export function readText(file: string): string {
     const code = (error as NodeJS.ErrnoException).code;
     const why =
       code === 'ENOENT'
-        ? 'there is no such file'
+        ? 'file not found'
         : code === 'EISDIR'
-          ? 'it is a folder'
-          : `it cannot be read (${code})`;
+          ? 'is a folder, not a file'
+          : `cannot read the file (${code})`;
     throw new FileError(`${file}: ${why}.`);
   }
 }

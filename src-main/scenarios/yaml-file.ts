@@ -63,7 +63,7 @@ function check<T>(
   prepare: (document: Document) => void,
 ): T {
   if (text.length > BYTES_MAX)
-    throw new FileError(`${file}: larger than ${BYTES_MAX} bytes, so not a file of ours.`);
+    throw new FileError(`${file}: the file is too large (the limit is ${BYTES_MAX} bytes).`);
   const lines = new LineCounter();
   const document = parseDocument(text, { lineCounter: lines, prettyErrors: false });
   const place = (offset: number): string => placeAt(file, lines, offset);
@@ -77,26 +77,29 @@ function check<T>(
         `${place(fence)}: this line of ${/^ *`/.test(text.slice(fence)) ? 'backticks' : 'tildes'} is a Markdown code fence, not YAML. Delete the fences and any text outside them.`,
       );
     const space = text.search(/[\u00a0\u2007\u202f\u3000]/);
-    const hint = space < 0 ? '' : `. The space at ${place(space)} is none to YAML: type it again`;
-    throw new FileError(`${place(broken.pos[0])}: not valid YAML: ${broken.message}${hint}`);
+    const hint =
+      space < 0
+        ? ''
+        : `. The space at ${place(space)} is a special Unicode space; replace it with a normal one`;
+    throw new FileError(`${place(broken.pos[0])}: invalid YAML: ${broken.message}${hint}`);
   }
   if (!isMap(document.contents))
     throw new FileError(
-      `${place(0)}: ${document.contents === null ? 'the file is empty' : 'this is no list of fields'}; it must begin with a line such as "format: quorum-lab/…".`,
+      `${place(0)}: ${document.contents === null ? 'the file is empty' : 'the file is not a YAML mapping'}; it must start with a line such as "format: quorum-lab/…".`,
     );
   checkAliases(document, place);
   prepare(document);
   const result = schema.safeParse(plain(document, file));
   if (result.success) return result.data;
   const issue = deepest(result.error.issues);
-  if (!issue) throw new FileError(`${file}: not of the expected form.`);
+  if (!issue) throw new FileError(`${file}: the file does not have the expected format.`);
   const unknown = issue.code === 'unrecognized_keys' ? issue.keys[0] : undefined;
   const path = issue.path.filter((part) => typeof part !== 'symbol');
   const offset = offsetOf(document, unknown === undefined ? path : [...path, unknown], unknown !== undefined);
   if (isRightWithoutQuotes(document, path, schema)) {
     const text = String(document.getIn(path));
     throw new FileError(
-      `${place(offset)}: "${text}" in quotes is a text: write ${text} without them in ${path.join('.')}.`,
+      `${place(offset)}: "${text}" is a string because it is quoted; write ${text} without quotes in ${path.join('.')}.`,
     );
   }
   throw new FileError(`${place(offset)}: ${wordsOf(issue, path.join('.'))}.`);
@@ -144,14 +147,16 @@ function wordsOf(issue: z.core.$ZodIssue, field: string): string {
   if (issue.code === 'unrecognized_keys') return `unknown field "${issue.keys[0]}"${there}`;
   const limit = /^Too (big|small): /.test(issue.message) ? limitOf(issue) : undefined;
   if (limit !== undefined && 'origin' in issue) {
-    if (issue.origin === 'string') return `the length of the text ${field} must be ${limit}`;
+    if (issue.origin === 'string') return `the length of ${field} must be ${limit}`;
     return `${issue.origin === 'array' ? 'the number of items in ' : ''}${field} must be ${limit}`;
   }
   // Replace zod's default message, which mentions JavaScript types.
   const [, expected, received] = /^Invalid input: expected (\w+), received (\w+)$/.exec(issue.message) ?? [];
   if (received === 'undefined') return `the field ${field} is missing`;
   if (received === 'null') return `the field ${field} has no value`;
-  return expected === 'string' ? `${field} is a text: put it in quotes` : `${issue.message}${there}`;
+  return expected === 'string'
+    ? `${field} must be a string; put it in quotes`
+    : `${issue.message}${field === '' ? '' : ` (in ${field})`}`;
 }
 
 /**
@@ -179,7 +184,7 @@ function plain(document: Document, file: string): unknown {
   try {
     return document.toJS({ maxAliasCount: 100 });
   } catch (error) {
-    throw new FileError(`${file}: its aliases cannot be followed: ${(error as Error).message}.`);
+    throw new FileError(`${file}: cannot resolve its aliases: ${(error as Error).message}.`);
   }
 }
 

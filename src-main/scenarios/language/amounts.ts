@@ -5,21 +5,31 @@ import { REGIONS } from '../../trace/model/faults/regions.ts';
 import { parseDuration } from '../duration.ts';
 import { durationSchema, negativeWords } from './durations.ts';
 
-export const region = z.enum(REGIONS, `a region is one of ${REGIONS.join(', ')}`);
+export const region = z.enum(REGIONS, `the region must be one of ${REGIONS.join(', ')}`);
 
 /** A duration that may be negative. Parses to milliseconds. */
-export const signedDuration = z.string('a duration such as 250ms or -2s').transform((text, context) => {
-  const sign = text.startsWith('-') ? -1 : 1;
-  const ms = parseDuration(text.replace(/^[+-]/, ''));
-  if (ms !== undefined) return sign * ms;
-  context.addIssue({ code: 'custom', message: `"${text}" is no duration; write 250ms or -2s` });
-  return z.NEVER;
-});
+export const signedDuration = z
+  .string('expected a duration such as 250ms or -2s')
+  .transform((text, context) => {
+    const sign = text.startsWith('-') ? -1 : 1;
+    const ms = parseDuration(text.replace(/^[+-]/, ''));
+    if (ms !== undefined) return sign * ms;
+    context.addIssue({
+      code: 'custom',
+      message: `"${text}" is not a valid duration; use a value such as 250ms or -2s`,
+    });
+    return z.NEVER;
+  });
 
 /** A duration greater than zero. */
-export const someTime = durationSchema.refine((ms) => ms > 0, { error: 'is more than 0', abort: true });
+export const someTime = durationSchema.refine((ms) => ms > 0, {
+  error: 'must be greater than 0',
+  abort: true,
+});
 
-export const shareText = z.union([z.string(), z.number()], { error: 'a share such as 10% or 0.1' });
+export const shareText = z.union([z.string(), z.number()], {
+  error: 'expected a fraction such as 10% or 0.1',
+});
 
 /** A fraction greater than 0 and at most 1, written as `10%` or `0.1`. */
 export const shareSchema = shareText.transform((value, context) => {
@@ -30,8 +40,8 @@ export const shareSchema = shareText.transform((value, context) => {
   context.addIssue({
     code: 'custom',
     message: Number.isNaN(share)
-      ? `"${value}" is no share; write 10% or 0.1`
-      : `${value} is no share: more than 0 and at most 100%`,
+      ? `"${value}" is not a valid fraction; use a value such as 10% or 0.1`
+      : `${value} is out of range; it must be greater than 0 and at most 100%`,
   });
   return z.NEVER;
 });
@@ -44,7 +54,10 @@ const forms = z.union(
     z.strictObject({
       pareto: z.strictObject({
         min: durationSchema,
-        shape: z.number().gt(1, 'a shape of 1 or less has no mean').max(100),
+        shape: z
+          .number()
+          .gt(1, 'the shape must be greater than 1, or the distribution has no finite mean')
+          .max(100),
       }),
     }),
     z.strictObject({ wan: z.strictObject({ from: region, to: region }) }),
@@ -52,7 +65,7 @@ const forms = z.union(
   {
     error: ({ input }) =>
       negativeWords(input) ??
-      'how long is a duration such as 20ms, or one of { uniform: { min, max } }, { normal: { mean, deviation } }, { pareto: { min, shape } }, { wan: { from, to } }',
+      'expected a duration such as 20ms, or one of { uniform: { min, max } }, { normal: { mean, deviation } }, { pareto: { min, shape } }, { wan: { from, to } }',
   },
 );
 
@@ -65,7 +78,7 @@ export const distributionForm = forms.transform((form, context): Distribution =>
       context.addIssue({
         code: 'custom',
         path: ['uniform', 'min'],
-        message: 'the shortest is not above the longest',
+        message: 'min must not be greater than max',
       });
     return { kind: 'uniform', minMs, maxMs };
   }
@@ -81,12 +94,12 @@ export const distributionForm = forms.transform((form, context): Distribution =>
 export const rangeForm = z
   .union([durationSchema, z.strictObject({ min: durationSchema, max: durationSchema })], {
     error: ({ input }) =>
-      negativeWords(input) ?? 'a duration such as 1s or a record such as { min: 500ms, max: 2s }',
+      negativeWords(input) ?? 'expected a duration such as 1s or a range such as { min: 500ms, max: 2s }',
   })
   .transform((form, context) => {
     const range = typeof form === 'number' ? { min: form, max: form } : form;
     if (range.min > range.max)
-      context.addIssue({ code: 'custom', path: ['min'], message: 'the shortest is not above the longest' });
+      context.addIssue({ code: 'custom', path: ['min'], message: 'min must not be greater than max' });
     return range;
   });
 export type RangeMs = z.infer<typeof rangeForm>;
@@ -102,8 +115,7 @@ export interface Rest {
 }
 
 export const restText = z.union([z.string(), z.number()], {
-  error:
-    'a duration such as 2s, from between two such as 1s to 2s, or some heartbeats such as 2 to 3 heartbeats',
+  error: 'expected a duration such as 2s, or a range such as 1s to 2s or 2 to 3 heartbeats',
 });
 const HEARTBEATS = /^(\d+(?:\.\d+)?)(?:\s+to\s+(\d+(?:\.\d+)?))?\s+heartbeats?$/;
 const BETWEEN = /^(.+?)\s+to\s+(.+)$/;
@@ -124,6 +136,7 @@ export const restForm = restText.transform((given, context): Rest => {
 });
 
 function ordered(min: number, max: number, unit: Rest['unit'], context: z.RefinementCtx): Rest {
-  if (min > max) context.addIssue({ code: 'custom', message: 'the shortest is not above the longest' });
+  if (min > max)
+    context.addIssue({ code: 'custom', message: 'the lower bound must not be greater than the upper bound' });
   return { min, max, unit };
 }

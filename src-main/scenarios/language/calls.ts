@@ -3,31 +3,31 @@ import { z } from 'zod';
 import { oneTarget } from './names.ts';
 
 const key = z
-  .union([z.string().min(1).max(200), z.number(), z.boolean()], { error: 'a key is a text' })
+  .union([z.string().min(1).max(200), z.number(), z.boolean()], { error: 'the key must be a string' })
   .transform(String);
 const value = z
   .union([z.string().max(65_536), z.number(), z.boolean()], {
     error: ({ input }) =>
       input === null
-        ? 'nothing is no value: write "null" in quotes for that text, and delete to leave nothing'
-        : 'a value is a text',
+        ? 'the value cannot be null; write "null" in quotes to store that string, or use delete to remove the key'
+        : 'the value must be a string',
   })
   .transform(String);
-const outcome = z.enum(['ok', 'fail', 'unknown'], 'an outcome is ok, fail or unknown').optional();
+const outcome = z.enum(['ok', 'fail', 'unknown'], 'the outcome must be ok, fail or unknown').optional();
 
 const how = {
   /** The node to contact first. The client follows redirects to other nodes. */
   node: oneTarget.optional(),
   /** If true, only `node` is contacted, and a rejected call is not retried elsewhere. */
-  only: z.boolean('true or false').optional(),
+  only: z.boolean('expected true or false').optional(),
   outcome,
   /** If false, the step finishes as soon as the operation has started. */
-  awaited: z.boolean('true or false').optional(),
+  awaited: z.boolean('expected true or false').optional(),
 };
 
 const isNamed = ({ node, only }: { node?: unknown; only?: boolean | undefined }): boolean =>
   only !== true || node !== undefined;
-const UNNAMED = { path: ['only'], error: '"only" needs the node that is meant: add node: n2' };
+const UNNAMED = { path: ['only'], error: '"only" requires a node; add one, such as node: n2' };
 
 export const putForm = z.strictObject({ key, value, ...how }).refine(isNamed, UNNAMED);
 export const deleteForm = z.strictObject({ key, ...how }).refine(isNamed, UNNAMED);
@@ -36,14 +36,16 @@ export const getForm = z
   .strictObject({
     key,
     /** The read mode. Defaults to the cluster's option. `stale` returns whatever the contacted node has. */
-    read: z.enum(['log', 'read-index', 'lease', 'stale'], 'log, read-index, lease or stale').optional(),
+    read: z
+      .enum(['log', 'read-index', 'lease', 'stale'], 'expected log, read-index, lease or stale')
+      .optional(),
     ...how,
     /** The expected value. Null means that the key does not exist. */
     value: z.union([value, z.null()]).optional(),
     /**
      * Whether the read is expected to return the value of this scenario's last acknowledged write to the key.
      */
-    answer: z.enum(['current', 'stale'], 'an answer is current or stale').optional(),
+    answer: z.enum(['current', 'stale'], 'the answer must be current or stale').optional(),
   })
   .refine(isNamed, UNNAMED);
 

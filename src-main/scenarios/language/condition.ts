@@ -79,20 +79,20 @@ const READINGS: readonly Reading[] = [
     '(?:a |new )?leader elected by timeout',
     'leader elected by timeout',
     () => ({ kind: 'elected-by-timeout' }),
-    'nobody told it to stand',
+    'the election was started by a timeout, not by a command',
   ],
-  ['two leaders', 'two leaders', () => ({ kind: 'two-leaders' }), 'both run, in different terms'],
+  ['two leaders', 'two leaders', () => ({ kind: 'two-leaders' }), 'both are running, in different terms'],
   [
     '(\\d+) nodes? (?:is|are) (up|down|paused)',
     '3 nodes are down',
     ([count, status]) => ({ kind: 'so-many', count: Number(count), status: status as 'up' }),
-    'exactly so many; also `up` and `paused`',
+    'exactly this many; also `up` and `paused`',
   ],
   [
     `${NODE} needs a snapshot`,
     'n3 needs a snapshot',
     ([node = '']) => ({ kind: 'needs-snapshot', node }),
-    'the leader’s log begins behind its own',
+    'the leader has compacted entries that the node still needs',
   ],
   ['no leader', 'no leader', () => ({ kind: 'no-leader' })],
   ['(?:a|any) leader', 'a leader', () => ({ kind: 'any-leader' })],
@@ -112,10 +112,15 @@ const READINGS: readonly Reading[] = [
     `${SOME} campaigns`,
     'n2 campaigns',
     ([node]) => ({ kind: 'campaigns', ...at(node) }),
-    '`a node campaigns`: any',
+    'use `a node campaigns` for any node',
   ],
   [`${SOME} truncates`, 'n2 truncates', ([node]) => ({ kind: 'truncates', ...at(node) })],
-  [`${SOME} refuses`, 'n2 refuses', ([node]) => ({ kind: 'refuses', ...at(node) }), 'what an operator asks'],
+  [
+    `${SOME} refuses`,
+    'n2 refuses',
+    ([node]) => ({ kind: 'refuses', ...at(node) }),
+    'the node rejects an operator command',
+  ],
   [
     `(?:entry|slot) (\\d+) (${Object.keys(STAGES).join('|')})(?: (everywhere)| on ${NODE})?`,
     'entry 100 committed on n2',
@@ -125,7 +130,7 @@ const READINGS: readonly Reading[] = [
       stage: STAGES[stage as keyof typeof STAGES],
       ...on(everywhere ?? node),
     }),
-    'also `appended`, `durable` and `applied`; `everywhere` in place of `on n2`; in words of Paxos `slot 1 accepted on n2` and `slot 1 chosen`',
+    'also `appended`, `durable` and `applied`; use `everywhere` instead of `on n2` for all running nodes; the Paxos forms are `slot 1 accepted on n2` and `slot 1 chosen`',
   ],
   [
     '(?:entry|slot) (\\d+) (?:is )?not (?:committed|chosen)',
@@ -136,7 +141,7 @@ const READINGS: readonly Reading[] = [
     `(?:term|ballot) (\\d+) reached(?: on ${NODE})?`,
     'term 5 reached',
     ([term, node]) => ({ kind: 'term', term: Number(term), ...on(node) }),
-    'also `on n2`; in words of Paxos `ballot 201 reached`',
+    'also `on n2`; the Paxos form is `ballot 201 reached`',
   ],
   [
     `snapshot (installed|saved)(?: on ${NODE})?`,
@@ -154,7 +159,7 @@ const READINGS: readonly Reading[] = [
     `(\\d+) messages? held(?: on ${NODE})?`,
     '3 messages held on n2',
     ([count, node]) => ({ kind: 'held', atLeast: Number(count), ...at(node) }),
-    'at least so many',
+    'at least this many',
   ],
   [
     '(\\d+) operations? acknowledged',
@@ -178,7 +183,7 @@ const READINGS: readonly Reading[] = [
     '([a-z][a-z0-9-]*) is over',
     'cut is over',
     ([fault = '']) => ({ kind: 'over', fault }),
-    'the fault that a step named (`as: cut`)',
+    'the fault that a step named with `as: cut` has ended',
   ],
 ];
 
@@ -228,14 +233,14 @@ export function readCondition(sentence: string): Condition | undefined {
 /** A parsed condition together with its source phrase. */
 export type Awaited = Condition & { readonly sentence: string };
 
-export const conditionText = z.string(`a condition is a sentence such as "n2 is leader"`);
+export const conditionText = z.string(`expected a condition such as "n2 is leader"`);
 
 export const conditionForm = conditionText.transform((sentence, context): Awaited => {
   const condition = readCondition(sentence);
   if (condition !== undefined) return { ...condition, sentence: sentence.trim() };
   context.addIssue({
     code: 'custom',
-    message: `"${sentence}" is no condition; there are sentences such as "${CONDITION_EXAMPLES.join('", "')}"`,
+    message: `"${sentence}" is not a valid condition; examples: "${CONDITION_EXAMPLES.join('", "')}"`,
   });
   return z.NEVER;
 });

@@ -106,7 +106,7 @@ class Course {
     const [name = ''] = Object.entries(early).find(([, said]) => said !== undefined) ?? [];
     const message =
       this.flawOfExpectations([early], path)?.message ??
-      `${name} judges the run as a whole: write it under "expect" at the end`;
+      `${name} applies to the whole run; move it to the top-level "expect" list`;
     return { path: [...path, at, name], message };
   }
 
@@ -143,7 +143,7 @@ class Course {
     if (known === undefined) return undefined;
     return {
       field: 'add',
-      message: `there is a node ${known.node} already; add one of another name, or promote or demote this one`,
+      message: `node ${known.node} already exists; choose another name, or promote or demote the existing node`,
     };
   }
 
@@ -167,7 +167,7 @@ class Course {
   #unknownFault(name: string | undefined): string | undefined {
     if (name === undefined || name === 'all' || this.#faults.has(name)) return undefined;
     const known = [...this.#faults].join(', ') || 'none';
-    return `no step before this gives a fault the name "${name}" (as: ${name}); named are ${known}`;
+    return `no earlier step names a fault "${name}" (as: ${name}); named faults: ${known}`;
   }
 
   #unknown(name: Target | undefined): string | undefined {
@@ -176,7 +176,7 @@ class Course {
       return this.#present.has(name) ? undefined : `there is no node ${name} in ${this.#described()}`;
     return this.#bound.has(name)
       ? undefined
-      : `no step before this says who ${name} is; write one such as let: { ${name}: leader }`;
+      : `${name} is not defined; add an earlier step such as let: { ${name}: leader }`;
   }
 
   #described(): string {
@@ -192,7 +192,7 @@ class Course {
     if (back !== undefined) {
       return {
         field: 'add',
-        message: `${back.node} was removed and comes back on another disk, without what it promised on the old one: add it as a learner and promote it`,
+        message: `${back.node} was removed and would rejoin with a new disk that lacks its earlier votes; add it as a learner, then promote it`,
       };
     }
     const configuration = this.#configuration;
@@ -200,7 +200,7 @@ class Course {
     if (isVoter(configuration, transfer)) return undefined;
     return {
       field: 'transfer',
-      message: `${transfer} has no vote at this step, so it cannot lead; promote it first`,
+      message: `${transfer} is not a voter at this step, so it cannot become leader; promote it first`,
     };
   }
 

@@ -3,14 +3,16 @@ import { z } from 'zod';
 import { DURATION_MS_MAX, parseDuration } from '../duration.ts';
 
 /** The raw input. Numbers are accepted here only so that the error can say that the unit is missing. */
-export const durationText = z.union([z.string(), z.number()], { error: 'a duration such as 250ms or 2s' });
+export const durationText = z.union([z.string(), z.number()], {
+  error: 'expected a duration such as 250ms or 2s',
+});
 export const DURATION_PATTERN = String.raw`^\d+(\.\d+)?\s*(us|ms|s|min|m|h)$`;
 
 /** Returns an error message if the value is a negative duration, and undefined otherwise. */
 export function negativeWords(value: unknown): string | undefined {
   const isNegative = typeof value === 'string' && parseDuration(value.trim().replace(/^-/, '')) !== undefined;
   return isNegative && value.trim().startsWith('-')
-    ? `"${value}" is negative, and a duration is not`
+    ? `"${value}" is negative; a duration must be zero or more`
     : undefined;
 }
 
@@ -22,8 +24,8 @@ export const durationSchema = durationText.transform((value, context) => {
     code: 'custom',
     message:
       ms === undefined
-        ? (negativeWords(value) ?? `"${value}" is no duration; write it with a unit, such as 250ms or 2s`)
-        : `"${value}" is longer than ${DURATION_MS_MAX / 3_600_000}h`,
+        ? (negativeWords(value) ?? `"${value}" is not a valid duration; include a unit, as in 250ms or 2s`)
+        : `"${value}" exceeds the limit of ${DURATION_MS_MAX / 3_600_000}h`,
   });
   return z.NEVER;
 });

@@ -9,9 +9,9 @@ import { conditionForm } from './condition.ts';
 import { givenName, nodeName, oneTarget } from './names.ts';
 
 const names = z.array(nodeName).max(9, 'at most 9 nodes');
-const count = z.int(withLimits('a number')).min(0, 'not negative').max(1_000_000_000);
+const count = z.int(withLimits('a number')).min(0, 'must not be negative').max(1_000_000_000);
 const during = givenName;
-const only = (literal: true) => z.literal(literal, 'only true makes sense');
+const only = (literal: true) => z.literal(literal, 'the only valid value is true');
 
 /** An interval: either a duration that starts at the step, or the active period of a named fault. */
 const stretch = <S extends z.core.$ZodShape>(more: S) =>
@@ -22,14 +22,14 @@ const stretch = <S extends z.core.$ZodShape>(more: S) =>
         z.strictObject({ for: durationSchema.optional(), during: during.optional(), ...more }),
       ],
       {
-        error: 'a stretch is a duration such as 2s, or a record such as { during: cut }',
+        error: 'expected a duration such as 2s, or a mapping such as { during: cut }',
       },
     )
     .transform(
       (form) => (typeof form === 'number' ? { for: form } : form) as Stretch & Record<string, unknown>,
     )
     .refine(({ for: forMs, during: named }) => (forMs === undefined) !== (named === undefined), {
-      error: 'a stretch is either for a time or during a fault',
+      error: 'specify exactly one of "for" and "during"',
     });
 interface Stretch {
   readonly for?: number | undefined;
@@ -37,28 +37,34 @@ interface Stretch {
 }
 
 const configuration = z
-  .strictObject({ voters: names.min(1, 'somebody must have a vote'), learners: names.default([]) })
+  .strictObject({ voters: names.min(1, 'at least one voter is required'), learners: names.default([]) })
   .superRefine(({ voters, learners }, context) => {
     const both = learners.find((node) => voters.includes(node));
     if (both !== undefined)
-      context.addIssue({ code: 'custom', path: ['learners'], message: `${both} is both voter and learner` });
+      context.addIssue({
+        code: 'custom',
+        path: ['learners'],
+        message: `${both} is listed as both a voter and a learner`,
+      });
   });
 
 const bounds = z
   .strictObject({ atLeast: count.optional(), atMost: count.optional(), during: during.optional() })
   .refine(({ atLeast, atMost }) => atLeast !== undefined || atMost !== undefined, {
-    error: 'say atLeast or atMost',
+    error: 'specify atLeast or atMost',
   });
 export type Bounds = z.infer<typeof bounds>;
 
 const FINDINGS = [...RULE_IDS, LINEARIZABILITY] as const;
-const ruleId = z.enum(FINDINGS, `a rule is one of ${FINDINGS.join(', ')}`);
+const ruleId = z.enum(FINDINGS, `the rule must be one of ${FINDINGS.join(', ')}`);
 
 const shape = {
   newLeaderWithin: durationSchema.optional(),
-  acknowledgedWritesLost: z.literal(0, 'only 0 makes sense: no acknowledged write may be lost').optional(),
+  acknowledgedWritesLost: z
+    .literal(0, 'the only valid value is 0: no acknowledged write may be lost')
+    .optional(),
   /** The node that is expected to be the leader, or `any`. */
-  leader: z.union([z.literal('any'), nodeName], { error: 'a leader is any or a node such as n2' }).optional(),
+  leader: z.union([z.literal('any'), nodeName], { error: 'expected any or a node such as n2' }).optional(),
   /** The expected members of the last committed configuration. */
   configuration: configuration.optional(),
   /** At the end of the run, every member has a snapshot and has compacted its log. */
@@ -70,7 +76,7 @@ const shape = {
     .union(
       [durationSchema, z.strictObject({ for: durationSchema, among: z.array(oneTarget).min(1).max(9) })],
       {
-        error: 'a duration such as 2s, or a record such as { for: 2s, among: [n1, n2] }',
+        error: 'expected a duration such as 2s, or a mapping such as { for: 2s, among: [n1, n2] }',
       },
     )
     .transform((form) => (typeof form === 'number' ? { for: form, among: undefined } : form))
@@ -86,7 +92,7 @@ const shape = {
   /** At least one of these rules is violated. Violations of the other listed rules are allowed. */
   finding: z
     .union([z.literal('any'), ruleId, z.array(ruleId).min(1)], {
-      error: `a finding is any, or of ${FINDINGS.join(', ')}`,
+      error: `expected any, or one or more of ${FINDINGS.join(', ')}`,
     })
     .transform((given) => (Array.isArray(given) ? given : given === 'any' ? [...FINDINGS] : [given]))
     .optional(),
@@ -99,7 +105,7 @@ const shape = {
   termsWithoutLeader: bounds.optional(),
   /** For basic Paxos: bounds on the number of ballots preempted by a higher ballot. */
   ballotsOutbid: bounds.optional(),
-  gaps: z.literal(0, 'only 0 makes sense').optional(),
+  gaps: z.literal(0, 'the only valid value is 0').optional(),
   /** No process of the run ever used this much memory. */
   memoryUnder: sizeSchema.optional(),
   /** The node is down, and its last error message contains `saying`. */
@@ -115,12 +121,12 @@ export const expectationForm = z
      * Restricts the expectation to one protocol, since the same steps can have a different outcome under
      * another.
      */
-    under: z.enum(PROTOCOL_IDS, `a protocol is ${PROTOCOL_IDS.join(' or ')}`).optional(),
+    under: z.enum(PROTOCOL_IDS, `the protocol must be ${PROTOCOL_IDS.join(' or ')}`).optional(),
   })
   .refine(
     ({ under: _, ...fields }) => Object.values(fields).filter((value) => value !== undefined).length === 1,
     {
-      error: `an expectation is exactly one of ${EXPECTATIONS.join(', ')}`,
+      error: `an expectation must have exactly one of ${EXPECTATIONS.join(', ')}`,
     },
   );
 export type Expectation = z.infer<typeof expectationForm>;

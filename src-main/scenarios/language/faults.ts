@@ -37,10 +37,10 @@ export type FaultDraft =
   | { readonly kind: 'regions'; readonly regions: Readonly<Record<string, Region>> }
   | { readonly kind: 'whole'; readonly fault: Fault };
 
-const messageType = z.enum(MESSAGE_TYPES, `a type of messages is one of ${MESSAGE_TYPES.join(', ')}`);
+const messageType = z.enum(MESSAGE_TYPES, `the message type must be one of ${MESSAGE_TYPES.join(', ')}`);
 const messages = z
   .union([messageType, z.array(messageType).min(1)], {
-    error: `types of messages are a list such as [RequestVote, RequestVoteReply], of ${MESSAGE_TYPES.join(', ')}`,
+    error: `expected a list of message types such as [RequestVote, RequestVoteReply]; valid types: ${MESSAGE_TYPES.join(', ')}`,
   })
   .transform((given) => (Array.isArray(given) ? given : [given]));
 
@@ -61,11 +61,11 @@ function onNode(node: Target, fault: OnNode): FaultDraft {
 
 /** A member of a partition group. `rest` means all nodes that are in no other group. */
 const grouped = z.union([z.literal('rest'), faultTarget], {
-  error: 'in a group are leader, follower, followers, random, rest or nodes such as n2',
+  error: 'a group may contain leader, follower, followers, random, rest or nodes such as n2',
 });
 const groups = z
-  .array(z.array(grouped).min(1, 'a group has a node at least').max(9))
-  .min(1, 'at least one group')
+  .array(z.array(grouped).min(1, 'a group needs at least one node').max(9))
+  .min(1, 'at least one group is required')
   .max(9);
 
 const partitionForm = z
@@ -81,7 +81,7 @@ const partitionForm = z
     ],
     {
       error:
-        'a partition is one of { groups: [[n1, n2], [n3]] }, { isolate: leader }, { halves: random }, { ring: majority }, { oneWay: { from: n1, to: n2 } }, { bridge: n3 }, { links: [n1>n2] }',
+        'a partition must be one of { groups: [[n1, n2], [n3]] }, { isolate: leader }, { halves: random }, { ring: majority }, { oneWay: { from: n1, to: n2 } }, { bridge: n3 }, { links: [n1>n2] }',
     },
   )
   .transform((shape): FaultDraft => ({ kind: 'partition', shape }));
@@ -90,10 +90,12 @@ const delayForm = z
   .union(
     [
       z.strictObject({ ...some, by: distributionForm }),
-      z.strictObject({ wan: z.record(nodeName, region, 'regions by node, such as { n1: virginia }') }),
+      z.strictObject({
+        wan: z.record(nodeName, region, 'expected a region for each node, such as { n1: virginia }'),
+      }),
     ],
     {
-      error: 'a delay is a record such as { on: all, by: 20ms }, or { wan: { n1: virginia, n2: ireland } }',
+      error: 'expected a mapping such as { on: all, by: 20ms } or { wan: { n1: virginia, n2: ireland } }',
     },
   )
   .transform((form): FaultDraft =>
@@ -102,7 +104,7 @@ const delayForm = z
       : onLinks(form.on, { type: 'delay', delay: form.by, ...onlyOf(form.messages) }),
   );
 
-const nth = { nth: z.int().min(1, 'the first time is 1').max(1_000_000).optional() };
+const nth = { nth: z.int().min(1, 'nth must be at least 1').max(1_000_000).optional() };
 
 const death = z
   .union(
@@ -110,13 +112,13 @@ const death = z
       faultTarget,
       z.strictObject({
         node: faultTarget,
-        at: z.enum(DEATH_POINTS, `a point is one of ${DEATH_POINTS.join(', ')}`),
+        at: z.enum(DEATH_POINTS, `the crash point must be one of ${DEATH_POINTS.join(', ')}`),
         ...nth,
       }),
     ],
     {
       error:
-        'who is killed is leader, follower or a node such as n2, or a record such as { node: leader, at: vote-before-write }',
+        'expected leader, follower, a node such as n2, or a mapping such as { node: leader, at: vote-before-write }',
     },
   )
   .transform((form): FaultDraft => {
@@ -159,7 +161,9 @@ const bitRot = z
     faultTarget,
     z.strictObject({
       node: faultTarget,
-      file: z.enum(['log', 'wal', 'state', 'snapshot'], 'a file is log, wal, state or snapshot').optional(),
+      file: z
+        .enum(['log', 'wal', 'state', 'snapshot'], 'the file must be log, wal, state or snapshot')
+        .optional(),
       seed: z.int().min(0).max(0xffffffff).optional(),
     }),
   ])
@@ -193,7 +197,10 @@ export const FAULT_FORMS = {
   rate: z
     .strictObject({
       ...on,
-      bytesPerSecond: z.int(withLimits('bytes a second')).min(100, 'at least 100 bytes a second').max(1e9),
+      bytesPerSecond: z
+        .int(withLimits('bytes per second'))
+        .min(100, 'must be at least 100 bytes per second')
+        .max(1e9),
     })
     .transform(({ on, bytesPerSecond }) => onLinks(on, { type: 'rate', bytesPerSecond })),
   clog: z
@@ -213,14 +220,17 @@ export const FAULT_FORMS = {
   reset: z
     .strictObject({
       ...on,
-      every: durationSchema.refine((ms) => ms >= 1, { error: 'resets are 1ms apart at least', abort: true }),
+      every: durationSchema.refine((ms) => ms >= 1, {
+        error: 'resets must be at least 1ms apart',
+        abort: true,
+      }),
     })
     .transform(({ on, every }) => onLinks(on, { type: 'reset', everyMs: every })),
   halfOpen: z.strictObject(on).transform(({ on }) => onLinks(on, { type: 'half-open' })),
   slice: z
     .strictObject({
       ...on,
-      bytes: z.int().min(1, 'a slice has a byte at least').max(65_536),
+      bytes: z.int().min(1, 'a slice must be at least 1 byte').max(65_536),
       gap: durationSchema,
     })
     .transform(({ on, bytes, gap }) => onLinks(on, { type: 'slice', bytes, gapMs: gap })),
@@ -234,7 +244,7 @@ export const FAULT_FORMS = {
     .strictObject({ node: faultTarget, busy: someTime, every: someTime })
     .refine(({ busy, every }) => busy < every, {
       path: ['busy'],
-      error: 'a stall is shorter than the time between two',
+      error: '"busy" must be shorter than "every"',
       abort: true,
     })
     .transform(({ node, busy, every }) => onNode(node, { type: 'cpu-stall', busyMs: busy, everyMs: every })),
@@ -245,7 +255,10 @@ export const FAULT_FORMS = {
   clockDrift: z
     .strictObject({
       node: faultTarget,
-      rate: z.number(withLimits('times real time')).gt(0, 'a rate of 0 is clockFreeze').max(100),
+      rate: z
+        .number(withLimits('a multiple of real time'))
+        .gt(0, 'the rate must be greater than 0; use clockFreeze to stop a clock')
+        .max(100),
     })
     .transform(({ node, rate }) => onNode(node, { type: 'clock-drift', rate })),
   clockStrobe: z

@@ -7,44 +7,45 @@ import type { NemesisPlan } from './nemesis.ts';
 
 export const CLUSTER_WORDS: Readonly<Record<keyof Scenario['cluster'], string>> = {
   nodes: '1 to 9',
-  profile: 'timers and options, see [Profiles](#profiles)',
+  profile: 'the timers and options to start from; see [Profiles](#profiles)',
   protocol:
-    '`raft`, `paxos` or `basic-paxos`; that of the profile unless said. Options that only the other one has are left out, and the run says which',
-  options: 'overrides of the profile; an outcome that is unsafe is refused with the reason',
+    '`raft`, `paxos` or `basic-paxos`; defaults to the profile’s protocol. Options that this protocol lacks are ignored, and the run lists them',
+  options: 'overrides for the profile’s options; an unsafe combination is rejected with the reason',
   awaitLeader:
-    '`false`: the steps begin when all nodes are up and connected, and a step may `campaign` for who is to be first. With timeouts of ten minutes nobody else ever stands: so Figures 7 and 8 of the Raft paper are played',
+    'if `false`, the steps start as soon as all nodes are up and connected, so a `campaign` step can choose the first leader. With ten-minute timeouts, no other node starts an election; this is how Figures 7 and 8 of the Raft paper are reproduced',
 };
 
 export const WORKLOAD_WORDS: Readonly<Record<keyof Scenario['workload'], string>> = {
-  clients: 'each calls again as soon as it was answered; in the simulation it rests 2 to 12 ms before',
+  clients:
+    'the number of clients; each sends its next request as soon as it gets a reply (after a pause of 2 to 12 ms in the simulation)',
   perSecond:
-    'so many operations are due a second over all clients, answered or not ([Measures](measures.md))',
-  keys: 'how many',
-  valueBytes: 'size of a value',
-  readRatio: 'share of reads, 0 to 1',
+    'the total number of operations scheduled per second, whether or not earlier ones have been answered ([Measures](measures.md))',
+  keys: 'the number of distinct keys',
+  valueBytes: 'the size of each value in bytes',
+  readRatio: 'the fraction of operations that are reads, from 0 to 1',
 };
 
 export const FILE_WORDS: Readonly<
   Record<Exclude<keyof Scenario, 'format' | 'version' | 'cluster' | 'workload'>, string>
 > = {
-  title: 'what the run is called',
-  description: 'what it shows, for people',
-  group: 'under which heading Home lists it',
-  engines: '`[process]` keeps it from the simulation, which has no disks to fill and no files to damage',
-  bug: 'every node has this [planted bug](planted-bugs.md), which its protocol must be able to have; `finding` then says which rule tells of it, and what else breaks because of it is no harm',
+  title: 'the name of the run',
+  description: 'a description of what the scenario shows',
+  group: 'the heading under which Home lists the scenario',
+  engines: '`[process]` excludes the simulation, which cannot fill disks or corrupt files',
+  bug: 'a [planted bug](planted-bugs.md) for every node; the protocol must support it. `finding` names the rule that detects it, and other violations are then allowed',
   patience:
-    'how long a client waits for an answer before the operation ends as unknown; unless said, five times the longest election timeout, 2 s at least and 20 s at most',
-  steps: 'what happens; the first counts from the moment there is a leader',
-  expect: 'what is expected when the steps are done',
+    'how long a client waits for a reply before the outcome becomes unknown; defaults to five times the maximum election timeout, limited to between 2 s and 20 s',
+  steps: 'the steps to run; their timing starts when there is a leader',
+  expect: 'the expectations to check after the last step',
 };
 
 export const NEMESIS_WORDS: Readonly<Record<keyof NemesisPlan, string>> = {
-  for: 'how long faults begin',
-  every: 'between two beginnings, drawn from',
-  lasting: 'how long each acts, drawn from',
-  atOnce: 'so many act at once at most',
-  weights: 'draws these alone: `{ kill: 3, partition: 4 }`',
+  for: 'how long the nemesis keeps injecting faults',
+  every: 'the range of random intervals between faults',
+  lasting: 'the range of random fault durations',
+  atOnce: 'the maximum number of faults that are active at once',
+  weights: 'restricts the nemesis to these kinds, with relative weights: `{ kill: 3, partition: 4 }`',
   stable:
-    'what becomes of those outside the majority that is left well: `crash`, `cut`, `bridge`, any of them (`random`), or nothing (`healed`)',
-  seed: 'makes it the same whatever the seed of the run',
+    'what happens afterwards to the nodes outside the healthy majority: `crash`, `cut`, `bridge`, any of these (`random`), or nothing (`healed`)',
+  seed: 'a seed for the nemesis that is independent of the run’s seed',
 };

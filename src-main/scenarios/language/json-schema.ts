@@ -16,7 +16,7 @@ const TEXTS: readonly (readonly [schema: z.core.$ZodType, says: object])[] = [
     restText,
     {
       type: 'string',
-      description: 'How long to wait, also drawn from between two, or in heartbeats.',
+      description: 'How long to wait: a duration, a range to pick from at random, or a number of heartbeats.',
       examples: ['2s', '1s to 2s', '2 to 3 heartbeats'],
     },
   ],
@@ -27,10 +27,7 @@ const TEXTS: readonly (readonly [schema: z.core.$ZodType, says: object])[] = [
       examples: ['10%', 0.1],
     },
   ],
-  [
-    conditionText,
-    { type: 'string', description: 'A condition, as a sentence.', examples: CONDITION_EXAMPLES },
-  ],
+  [conditionText, { type: 'string', description: 'A condition phrase.', examples: CONDITION_EXAMPLES }],
   [
     linkText,
     {
@@ -65,8 +62,8 @@ export function jsonSchemaOf(schema: z.ZodType): object {
 export function scenarioJsonSchema(): object {
   return {
     ...jsonSchemaOf(scenarioSchema),
-    title: 'A scenario of Quorum Lab',
+    title: 'Quorum Lab scenario',
     description:
-      'What happens in a run and what is expected of it; resources/docs/scenarios.md explains every word.',
+      'The steps of a run and its expected outcome. See resources/docs/scenarios.md for every field.',
   };
 }

@@ -28,12 +28,12 @@ const PHRASES: readonly [RegExp, (ends: readonly string[]) => LinkChoice][] = [
   [new RegExp(`^${NODE} ?> ?${NODE}$`), ([from = '', to = '']) => ({ from, to, both: false })],
 ];
 
-const WHAT = 'links are all, from leader, to n2, of n3, between n1 and n2, or n1>n2';
+const WHAT = 'expected links such as all, from leader, to n2, of n3, between n1 and n2, or n1>n2';
 
 export const linkText = z.string(WHAT);
 
 export const linkForm = z
-  .union([linkText, z.array(linkText).min(1, 'at least one link').max(72)], { error: WHAT })
+  .union([linkText, z.array(linkText).min(1, 'at least one link is required').max(72)], { error: WHAT })
   .transform((given, context): LinkChoice[] =>
     [given].flat().flatMap((text, at) => {
       const choice = readLinks(text);
@@ -50,9 +50,9 @@ function readLinks(text: string): LinkChoice | string {
     if (match === null) continue;
     const chosen = choice(match.slice(1));
     const isLoop = chosen.from !== undefined && chosen.from === chosen.to;
-    return isLoop ? 'a link leads from one node to another' : chosen;
+    return isLoop ? 'a link must connect two different nodes' : chosen;
   }
-  return `"${text}" names no links; ${WHAT}`;
+  return `"${text}" is not a valid link selector; ${WHAT}`;
 }
 
 /**

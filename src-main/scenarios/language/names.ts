@@ -4,13 +4,13 @@
  */
 import { z } from 'zod';
 
-const NODE_NAMES = 'a node is n1 to n9';
+const NODE_NAMES = 'expected a node name from n1 to n9';
 export const nodeName = z.string(NODE_NAMES).regex(/^n[1-9]$/, { error: NODE_NAMES, abort: true });
 
 /** A node alias. The step `let: { $old: leader }` binds it to the node that is the leader at that time. */
 export const boundName = z
   .string()
-  .regex(/^\$[a-z][a-z0-9-]{0,30}$/, { error: 'a name for a node begins with $, such as $old', abort: true });
+  .regex(/^\$[a-z][a-z0-9-]{0,30}$/, { error: 'a node alias must start with $, as in $old', abort: true });
 
 const NODES = /^(n[1-9]|\$[a-z][a-z0-9-]{0,30})$/;
 const oneNode = z.string().regex(NODES, { error: NODE_NAMES, abort: true });
@@ -20,24 +20,24 @@ const oneNode = z.string().regex(NODES, { error: NODE_NAMES, abort: true });
  * runs.
  */
 export const processTarget = z.union([z.enum(['leader', 'follower', 'killed', 'paused']), oneNode], {
-  error: 'a target is leader, follower, killed, paused or a node such as n2',
+  error: 'the target must be leader, follower, killed, paused or a node such as n2',
 });
 
 /** The target of a fault. `random` picks any running node. */
 export const faultTarget = z.union([z.enum(['leader', 'follower', 'followers', 'random', 'all']), oneNode], {
-  error: 'a target is leader, follower, followers, random, all or a node such as n2',
+  error: 'the target must be leader, follower, followers, random, all or a node such as n2',
 });
 
 export const oneTarget = z.union([z.enum(['leader', 'follower', 'random']), oneNode], {
-  error: 'a target is leader, follower or a node such as n2',
+  error: 'the target must be leader, follower or a node such as n2',
 });
 
 export const manyTargets = z.union([z.enum(['leader', 'follower', 'followers', 'all']), oneNode], {
-  error: 'a target is leader, follower, all or a node such as n2',
+  error: 'the target must be leader, follower, all or a node such as n2',
 });
 
 export const heir = z.union([z.literal('follower'), oneNode], {
-  error: 'who takes over is follower or a node such as n2',
+  error: 'the new leader must be follower or a node such as n2',
 });
 
 /** A node reference in any of the forms above. */
@@ -53,12 +53,18 @@ export function isGivenName(target: Target): boolean {
 /** Accepts a list, or a single item as shorthand for a list of one. */
 export function oneOrMore<T extends z.ZodType>(item: T) {
   return z
-    .union([item, z.array(item).min(1, 'at least one').max(9, 'at most 9')])
+    .union([
+      item,
+      z.array(item).min(1, 'at least one item is required').max(9, 'at most 9 items are allowed'),
+    ])
     .transform((given) => (Array.isArray(given) ? given : [given]) as z.infer<T>[]);
 }
 
 /** The name of a fault or operation, set with `as: cut` and used as in `heal: cut`. */
 export const givenName = z
   .string()
-  .regex(/^[a-z][a-z0-9-]{0,30}$/, 'a name is of small letters, digits and hyphens, such as "cut"')
-  .refine((name) => name !== 'all' && !/^[nf]\d+$/.test(name), 'this name has a meaning of its own');
+  .regex(
+    /^[a-z][a-z0-9-]{0,30}$/,
+    'a name may contain only lowercase letters, digits and hyphens, and must start with a letter, as in "cut"',
+  )
+  .refine((name) => name !== 'all' && !/^[nf]\d+$/.test(name), 'this name is reserved');
