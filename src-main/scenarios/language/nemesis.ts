@@ -1,10 +1,16 @@
-/** A random nemesis: which faults it draws, how often, and what remains at the end. */
+/**
+ * The schema for a random nemesis: which faults it injects, how often, and what state it leaves the cluster
+ * in.
+ */
 import { z } from 'zod';
 import { withLimits } from '../../trace/model/limit-words.ts';
 import { durationSchema } from './durations.ts';
 import { rangeForm } from './amounts.ts';
 
-/** What it may do, and how often of each by default: everything that the protocol promises to survive. */
+/**
+ * The actions that a nemesis can take and their default weights. The protocol is supposed to tolerate all of
+ * them.
+ */
 export const NEMESIS_WEIGHTS = {
   kill: 3,
   'kill-at-point': 3,
@@ -58,16 +64,19 @@ const weights = z.strictObject(
 export const nemesisForm = z
   .strictObject({
     for: durationSchema,
-    /** The run's seed, if absent. */
+    /** Defaults to the run's seed. */
     seed: z.int(withLimits('a seed is a whole number')).min(0).max(0xffffffff).optional(),
-    /** Between two beginnings. */
+    /** The interval between the starts of two faults. */
     every: rangeForm.default({ min: 300, max: 1_500 }),
     lasting: rangeForm.default({ min: 300, max: 2_500 }),
-    /** So many faults act at once at most. */
+    /** The maximum number of faults that are active at once. */
     atOnce: z.int(withLimits('a number of faults')).min(1).max(20).default(4),
-    /** Where given, nothing else is drawn. */
+    /** If set, only the listed kinds are used. */
     weights: weights.optional(),
-    /** What becomes of those outside the healthy majority when the faults are over; `healed`: nothing, everybody is well. */
+    /**
+     * What happens to the nodes outside the healthy majority after the last fault. With `healed`, all nodes
+     * are healthy.
+     */
     stable: z
       .enum(['random', 'crash', 'cut', 'bridge', 'healed'], 'random, crash, cut, bridge or healed')
       .default('random'),

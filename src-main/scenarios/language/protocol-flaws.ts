@@ -1,4 +1,7 @@
-/** Finds steps that need something the scenario's protocol, or the operating system, does not have. These checks run before a cluster starts. */
+/**
+ * Finds steps that need a feature that the protocol or the operating system lacks. These checks run before a
+ * cluster starts.
+ */
 import { protocolNamed, type ProtocolId } from '../../consensus/protocols.ts';
 import type { OperatorInput } from '../../consensus/replica.ts';
 import { missesPoint } from '../../node/faults/missed-points.ts';
@@ -12,12 +15,12 @@ import type { NemesisKind } from './nemesis.ts';
 import { faultIn, type ScenarioStep } from './step.ts';
 
 export interface ProtocolFlaw {
-  /** From the scenario on. */
+  /** The path of the field, relative to the scenario's root. */
   readonly path: readonly PropertyKey[];
   readonly message: string;
 }
 
-/** By what operators would ask of a replica. */
+/** The operator command that each step field sends to a replica. */
 const ASKED = {
   add: 'change-membership',
   promote: 'change-membership',
@@ -32,19 +35,22 @@ const ASKED_BY_NEMESIS: Readonly<Partial<Record<NemesisKind, OperatorInput['kind
   transfer: 'transfer-leadership',
   campaign: 'campaign',
   membership: 'change-membership',
-  // Its node comes back as another member.
+  // A node that loses its disk rejoins through a membership change.
   'lost-disk': 'change-membership',
 };
 
 const STAYS_LEARNER = ' A node whose disk was replaced has lost its promises and can never vote again.';
 
-/** Why a nemesis cannot do this to nodes of the protocol; undefined if it can. */
+/** Returns the reason why the protocol does not support this nemesis action, or undefined if it does. */
 export function nemesisLacks(protocol: ProtocolId, kind: NemesisKind): string | undefined {
   const asked = ASKED_BY_NEMESIS[kind];
   return asked === undefined ? undefined : protocolNamed(protocol).refuses?.[asked];
 }
 
-/** The first that is found; a step that is to be refused may ask for anything. */
+/**
+ * Returns the first step or expectation that the protocol does not support. Steps marked `refused` are not
+ * checked.
+ */
 export function flawOfProtocol(
   protocol: ProtocolId,
   { steps, expect }: { readonly steps: readonly ScenarioStep[]; readonly expect: readonly Expectation[] },
@@ -53,8 +59,9 @@ export function flawOfProtocol(
 }
 
 /**
- * Returns the first step that real processes cannot perform on this operating system. The simulation has no such limits.
- * A nemesis with default weights passes: when it draws a pause, the refusal is recorded and it draws again.
+ * Returns the first step that real processes cannot perform on this operating system. The simulation has no
+ * such limits. A nemesis with default weights is allowed: if it picks a pause, the rejection is recorded and
+ * it picks again.
  */
 export function flawOfPlatform(
   steps: readonly ScenarioStep[],
@@ -82,7 +89,7 @@ export function flawOfPlatform(
   });
 }
 
-/** Applies `check` to every step in order, including those in blocks, and returns the first flaw. */
+/** Applies `check` to every step in order, including steps inside blocks, and returns the first problem. */
 function flawOfSteps(
   steps: readonly ScenarioStep[],
   check: (step: ScenarioStep) => ProtocolFlaw | undefined,
@@ -131,7 +138,7 @@ function flawOfStep(protocol: ProtocolId, step: ScenarioStep): ProtocolFlaw | un
   );
 }
 
-/** Words for a node that mean nobody where nobody leads, and what is expected of leaders alone. */
+/** Targets and expectations that require a protocol with a leader. */
 const LED: readonly (string | undefined)[] = ['leader', 'follower', 'followers'];
 const OF_LEADERS = [
   'leader',
@@ -177,7 +184,7 @@ function flawOfCondition(
   return { path, message: `with ${protocolName(protocol)} "${condition.sentence}" never comes about` };
 }
 
-/** Somebody who waits for it would wait in vain. */
+/** True if the condition can never hold under this protocol. */
 function neverComes(protocol: ProtocolId, condition: Condition): boolean {
   const { refuses, options } = protocolNamed(protocol);
   const isLed = !nobodyLeads(protocol);

@@ -1,14 +1,14 @@
-/** What a step may say, for people who look it up. The compiler misses a field that is not here. */
+/** Reference text for the fields of a step. A field that is missing here causes a compile error. */
 import type { FaultField } from './faults.ts';
 import type { ScenarioStep } from './step.ts';
 
 export interface Explained {
-  /** As they stand in a file, without braces. */
+  /** Examples in YAML syntax, without the enclosing braces. */
   readonly examples: readonly string[];
   readonly says: string;
 }
 
-/** What may stand beside the one thing that a step does. */
+/** Fields that modify a step's single action. */
 type Qualifier = 'at' | 'after' | 'when' | 'within' | 'for' | 'as' | 'transition' | 'awaited' | 'refused';
 
 export const QUALIFIER_WORDS: Readonly<Record<Qualifier, Explained>> = {
@@ -47,7 +47,10 @@ export const QUALIFIER_WORDS: Readonly<Record<Qualifier, Explained>> = {
 const CALL =
   'one operation. `node: n2` is asked first, with `only: true` alone; `outcome: ok`, `fail` or `unknown` is expected; `awaited: false` goes on at once';
 
-/** Each by its field; those that tell of one thing together stand with the first of them. */
+/**
+ * The documentation of each action, keyed by field. Null means that the field is documented with the
+ * preceding one.
+ */
 export const STEP_WORDS: Readonly<
   Record<Exclude<keyof ScenarioStep, FaultField | Qualifier>, Explained | null>
 > = {
@@ -142,7 +145,7 @@ export const STEP_WORDS: Readonly<
   end: { examples: ['end: run'], says: 'ends the run: the last step' },
 };
 
-/** As steps; the page on faults says what each does. */
+/** An example step for each fault. The manual's page on faults explains what they do. */
 export const FAULT_EXAMPLES: Readonly<Record<FaultField, readonly string[]>> = {
   partition: [
     'partition: { groups: [[n1, n2], [rest]] }',

@@ -1,4 +1,4 @@
-/** One step of a scenario: when it begins, what it does, and for how long. */
+/** The schema for a scenario step: its timing, its action and its duration. */
 import { z } from 'zod';
 import { withLimits } from '../../trace/model/limit-words.ts';
 import { MESSAGE_TYPES } from '../../trace/model/protocols.ts';
@@ -36,11 +36,11 @@ const newcomer = z.strictObject(
 
 const waitRecord = z
   .strictObject({
-    /** That there is a leader, or that this node leads. */
+    /** Waits for any leader, or for this node to become the leader. */
     leader: z
       .union([z.literal('any'), nodeName], { error: 'a leader is any or a node such as n2' })
       .optional(),
-    /** Acknowledged to the clients since the step began. */
+    /** Waits until this many operations have been acknowledged since the step started. */
     operations: z.int(withLimits('a number of operations')).min(1).max(100_000_000).optional(),
     caughtUp: manyTargets.optional(),
     compacted: manyTargets.optional(),
@@ -52,15 +52,15 @@ export type WaitFor = z.infer<typeof waitRecord>;
 
 const releaseForm = z
   .strictObject({
-    /** The receiver, in whose door they wait. */
+    /** The node for which the messages are held. */
     on: oneTarget,
     from: oneTarget.optional(),
     messages: z.array(z.enum(MESSAGE_TYPES)).min(1).optional(),
-    /** How many, those that have waited longest; all if absent. */
+    /** How many messages to release, oldest first. Defaults to all. */
     count: z.int(withLimits('a number of messages')).min(1).max(200).optional(),
-    /** So many that have waited longer go on waiting. */
+    /** How many of the oldest messages to keep holding. */
     skip: z.int(withLimits('a number of messages')).min(0).max(200).optional(),
-    /** The messages that came last instead: they overtake the others. */
+    /** Releases the newest messages instead, so that they overtake the others. */
     newest: z.literal(true, 'only true makes sense').optional(),
     how: z.enum(['deliver', 'drop', 'twice'], 'deliver, drop or twice').default('deliver'),
   })
@@ -75,15 +75,15 @@ const releaseForm = z
 export type ReleaseForm = z.infer<typeof releaseForm>;
 
 const stableForm = z.strictObject({
-  /** A connected majority of the voters. */
+  /** The healthy nodes, which must be a connected majority of the voters. */
   healthy: z.array(oneTarget).min(1).max(9),
   commitWithin: durationSchema,
-  /** After that nobody is elected for so long; absent: whoever may be. */
+  /** No new leader may be elected for this long after the commit. If absent, elections are allowed. */
   noLeaderChange: durationSchema.optional(),
 });
 export type StableForm = z.infer<typeof stableForm>;
 
-/** What of a change of membership may stand together in one step, and is made at once. */
+/** The membership fields that can be combined in one step and are applied as a single change. */
 export const CHANGES = ['add', 'promote', 'demote', 'remove'] as const;
 
 const nameOfExercise = z.string().regex(/^[a-z0-9-]{1,64}$/, 'the name of an exercise');
@@ -92,20 +92,20 @@ const actions = {
   ...optional(FAULT_FORMS),
   resume: processTarget.optional(),
   restart: processTarget.optional(),
-  /** Faults by their names, or everything. */
+  /** The names of the faults to heal, or `all`. */
   heal: z
     .union([z.literal('all'), givenName, z.array(givenName).min(1).max(50)], {
       error: 'what is healed is all, or faults by the names that steps gave them (as: cut)',
     })
     .optional(),
   release: releaseForm.optional(),
-  /** Every clock stands still and every message waits until it is its turn. */
+  /** While on, all clocks are frozen and messages are held until a `step` delivers them. */
   stepping: z.enum(['on', 'off'], 'on or off').optional(),
-  /** So many messages, the one that has waited longest in the whole cluster first. */
+  /** Delivers this many held messages, starting with the oldest in the cluster. */
   step: z.int(withLimits('a number of messages')).min(1).max(1_000).optional(),
   copyDisk: faultTarget.optional(),
   workload: workloadForm.optional(),
-  /** Every node goes by these from now on; what is left out stays. */
+  /** Changes these options on every node. Omitted options keep their values. */
   options: optionsSchema.optional(),
   ...optional(CALL_FORMS),
   add: oneOrMore(newcomer).optional(),
@@ -121,48 +121,56 @@ const actions = {
   let: z.record(boundName, oneTarget, 'names for nodes, such as { $old: leader }').optional(),
   wait: z.union([conditionForm, waitRecord]).optional(),
   nemesis: nemesisForm.optional(),
-  /** From now on these are healthy, so that something must happen and something else must not. */
+  /** Declares a set of nodes healthy, so that the cluster must make progress and keep its leader. */
   stable: stableForm.optional(),
   expect: z.array(expectationForm).min(1).max(20).optional(),
-  /** A caption, for who watches. */
+  /** A caption to show in the recording. */
   say: z.string().trim().min(1).max(400).optional(),
-  /** Everything is ready: what follows is done by whoever does this exercise. */
+  /** Marks the end of an exercise's setup. The student is in control from here. */
   handOver: z
     .strictObject({
       exercise: nameOfExercise,
-      /** The steps that follow are these of its file, and nobody does them. */
+      /**
+       * Set if the following steps are a scripted attempt from the exercise file instead of a student's
+       * actions. Names the attempt.
+       */
       played: z.string().trim().min(1).max(80).optional(),
-      /** Which of its set-ups this is, from 1 on. */
+      /** The number of the setup variant in use, starting at 1. */
       drawn: z.int().min(1).max(20).optional(),
     })
     .optional(),
-  /** In place of whoever does an exercise: the event that should not have been is pointed at. */
+  /** Submits the event that breaks a rule, as a student would in an exercise. */
   point: z.literal('right', 'a step can only point at the right event').optional(),
-  /** In place of whoever does an exercise: a question is answered, by the place of the choice. */
+  /** Answers an exercise question with the number of a choice, as a student would. */
   answer: z.strictObject({ question: nameOfExercise, choice: z.int().min(1).max(6) }).optional(),
   end: z.literal('run').optional(),
 };
 
 export const stepTiming = {
-  /** From the start of the steps, in a block from the start of the block. */
+  /** The start time, relative to the start of the steps or of the enclosing block. */
   at: durationSchema.optional(),
-  /** From when the step before was done. */
+  /** The delay after the previous step has finished. */
   after: restForm.optional(),
   when: conditionForm.optional(),
-  /** How long it may take until it is done, and until what it waits for comes about. */
+  /** The timeout for the step's action and for its condition. */
   within: durationSchema.optional(),
 };
 const circumstances = {
-  /** A fault ends by itself after so long. */
+  /** The time after which the fault heals automatically. */
   for: durationSchema.optional(),
   /** A name for the fault or the operation. */
   as: givenName.optional(),
   transition: z
     .enum(['auto', 'simple', 'joint', 'joint-explicit'], 'auto, simple, joint or joint-explicit')
     .optional(),
-  /** false: a leader is asked once for a change of membership, whatever it says, and nobody is stopped. */
+  /**
+   * If false, a membership change is sent to the leader once, the reply is ignored, and no nodes are stopped.
+   */
   awaited: z.literal(false, 'only false makes sense').optional(),
-  /** The step must be refused, or may be; a text: it must, with a sentence that holds it. */
+  /**
+   * Whether the step must (`expected`) or may (`allowed`) be rejected. Any other string requires a rejection
+   * message that contains it.
+   */
   refused: z.union([z.enum(['expected', 'allowed']), z.string().min(1)]).optional(),
 };
 
@@ -171,7 +179,7 @@ type PlainStep = z.infer<typeof plainStep>;
 
 export interface RepeatBlock {
   readonly times?: number | undefined;
-  /** Milliseconds. */
+  /** How long to repeat, in milliseconds. */
   readonly for?: number | undefined;
   readonly every?: { readonly min: number; readonly max: number } | undefined;
   readonly soak?: true | undefined;
@@ -192,9 +200,12 @@ const blocks = {
     .strictObject({
       times: z.int(withLimits('a number of times')).min(1).max(10_000).optional(),
       for: durationSchema.optional(),
-      /** From the start of one round to that of the next, if it is over by then. */
+      /** The interval between the starts of two rounds. A round that takes longer delays the next one. */
       every: rangeForm.optional(),
-      /** Once; or, where the run is given a time (`lab run --for 10m`), until that is over. The last round's nemesis ends in time. */
+      /**
+       * Runs once or, if the run has a duration (`quorum-lab run --for 10m`), until that has elapsed. The
+       * nemesis of the last round is shortened to fit.
+       */
       soak: z.literal(true, 'only true makes sense').optional(),
       steps: block,
     })
@@ -279,7 +290,7 @@ export function changesMembership(fields: { readonly [field: string]: unknown } 
   return CHANGES.some((change) => hasField(fields, change));
 }
 
-/** The fault that the step begins, and the field that says so. */
+/** Returns the fault that the step injects and the name of its field, or undefined if it injects none. */
 export function faultIn(step: Partial<PlainStep>) {
   for (const field of FAULT_FIELDS) {
     const draft = step[field];
@@ -314,17 +325,17 @@ function optional<S extends Record<string, z.ZodType>>(forms: S): { [K in keyof 
   };
 }
 
-/** Whether they leave the cluster to somebody, having no end. */
+/** True if the steps have no final `end` step, so the cluster keeps running afterwards. */
 export function areLeftOpen(steps: readonly ScenarioStep[]): boolean {
   return steps.at(-1)?.end === undefined;
 }
 
-/** Whether the lab does an exercise in them, in place of a person. */
+/** True if the steps contain a scripted attempt at an exercise. */
 export function doAnExercise(steps: readonly ScenarioStep[]): boolean {
   return steps.some(({ handOver }) => handOver?.played !== undefined);
 }
 
-/** All steps, those in blocks too. */
+/** Returns all steps, including those inside blocks. */
 export function everyStep(steps: readonly ScenarioStep[]): ScenarioStep[] {
   return steps.flatMap((step) => [
     step,

@@ -1,4 +1,4 @@
-/** Makes the client calls of a scenario's steps and looks whether they are answered as expected. */
+/** Performs the client calls in a scenario's steps and checks their replies against the expectations. */
 import type { NodeId } from '../../consensus/replica.ts';
 import type { ClientCall } from '../../node/node-messages.ts';
 import type { Command, CommandResult } from '../../trace/model/commands.ts';
@@ -14,7 +14,7 @@ export class Caller {
   readonly #cast: Cast;
   readonly #ask: Ask;
   readonly #met: (expectation: MetExpectation) => void;
-  /** What the last acknowledged write of a step left under a key. */
+  /** The value of each key after the scenario's last acknowledged write to it. */
   readonly #written = new Map<string, string | null>();
   readonly #underWay = new Set<Promise<void>>();
 
@@ -43,7 +43,7 @@ export class Caller {
     this.#underWay.add(ended);
   }
 
-  /** When those that nobody waited for have ended. */
+  /** Resolves when all calls with `awaited: false` have finished. */
   async settled(): Promise<void> {
     await Promise.all(this.#underWay);
   }
@@ -97,7 +97,7 @@ function callOf(field: CallField, step: ScenarioStep): ClientCall {
   return { call: 'delete', key: step.delete?.key ?? '' };
 }
 
-/** The call as a command. */
+/** Converts a client call into a command. */
 function commandOf({ call: kind, ...call }: ClientCall, node: NodeId | undefined): Command {
   return { kind, ...call, ...(node === undefined ? {} : { node }) } as Command;
 }

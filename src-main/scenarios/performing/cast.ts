@@ -1,4 +1,4 @@
-/** The nodes that a scenario's words mean while it runs. */
+/** Resolves a scenario's node references, such as `leader` or `$old`, while it runs. */
 import { Refused } from '../../trace/model/refused.ts';
 import type { NodeId } from '../../consensus/replica.ts';
 import type { Target } from '../language/names.ts';
@@ -6,7 +6,7 @@ import { leaderOf, type Watched } from '../../control/live-state.ts';
 import type { Operator } from '../../control/operator.ts';
 import type { StagedCluster } from '../../cluster/running-cluster.ts';
 
-/** How long a leader that a step names may take to appear. */
+/** How long a step that refers to the leader waits for one to be elected. */
 const LEADER_MS_MAX = 60_000;
 
 export class Cast {
@@ -15,7 +15,7 @@ export class Cast {
   readonly #operator: Operator;
   readonly #random: () => number;
   readonly #signal: AbortSignal | undefined;
-  /** By `let`. */
+  /** The aliases defined by `let` steps. */
   readonly #bound = new Map<string, NodeId>();
 
   constructor(
@@ -36,12 +36,15 @@ export class Cast {
     this.#bound.set(name, node);
   }
 
-  /** Nodes that run now. */
+  /** The nodes that are running and not paused. */
   get up(): NodeId[] {
     return this.#cluster.nodes.filter(({ alive, paused }) => alive && !paused).map(({ id }) => id);
   }
 
-  /** At least one; waits for a leader where one is meant. Rejects with {@link Refused} where there is none. */
+  /**
+   * Resolves a target to at least one node, waiting for a leader if the target depends on one. Rejects with
+   * {@link Refused} if no node matches.
+   */
   async resolve(target: Target): Promise<NodeId[]> {
     const found = await this.#find(target);
     if (found.length === 0) throw new Refused(`There is no ${target} now.`);
@@ -59,7 +62,7 @@ export class Cast {
     return first;
   }
 
-  /** The nodes meant, as far as is known at this moment, without waiting for anybody. */
+  /** Returns the nodes that match the target right now, without waiting for a leader. */
   now(target: Target): NodeId[] {
     const { nodes } = this.#cluster;
     if (target === 'all') return nodes.filter(({ alive }) => alive).map(({ id }) => id);

@@ -1,4 +1,4 @@
-/** Whether what a step waits for has come about, as far as the recording shows. */
+/** Evaluates conditions against the recorded state of a run. */
 import { Refused } from '../../trace/model/refused.ts';
 import type { LogIndex, NodeId } from '../../consensus/replica.ts';
 import type { EventId, SourceId, TraceEvent } from '../../trace/model/events.ts';
@@ -11,9 +11,9 @@ import { committedTo, leaderOf, type Watched, type Seen } from '../../control/li
 import type { FaultNames } from './fault-names.ts';
 import { Happenings } from './happenings.ts';
 
-/** From when on something counts as having happened. */
+/** The baseline from which event conditions are counted. */
 export interface Since {
-  /** A position among the live state's events. */
+  /** A position in the live state's event list. */
   readonly position: number;
   readonly acknowledged: number;
 }
@@ -22,7 +22,10 @@ export function sinceNow(live: Watched): Since {
   return { position: live.position, acknowledged: live.latest?.state.operations.acknowledged ?? 0 };
 }
 
-/** What was seen when the wait began is older than it: operations count from where it stands in the recording, if that says so. */
+/**
+ * Adjusts the baseline to the `wait` event, if the recording has its operation count. The snapshot available
+ * when the wait started is older than the wait.
+ */
 export function sinceWait(since: Since, wait: EventId, { waits = [], state }: Seen): Since {
   const acknowledged = waits.find(({ event }) => event === wait)?.acknowledged;
   return acknowledged === undefined
@@ -30,7 +33,7 @@ export function sinceWait(since: Since, wait: EventId, { waits = [], state }: Se
     : { ...since, acknowledged: state.operations.acknowledged - acknowledged };
 }
 
-/** What conditions are looked up in: a run that goes on, or a trace that is read again. */
+/** The source that conditions are evaluated against: a live run or a replayed trace. */
 export type Recording = Pick<Watched, 'latest' | 'position' | 'eventsSince'>;
 
 /** A condition that a single event makes true. */
@@ -39,11 +42,11 @@ type Happening = Extract<
   { kind: 'elected' | 'configuration' | 'campaigns' | 'truncates' | 'refuses' | 'snapshot' }
 >;
 
-/** How the elections since a wait began came about. */
+/** Tracks what triggered the elections since a wait started. */
 interface Candidacies {
-  /** Nodes whose latest candidacy began with their own timeout. */
+  /** The nodes whose latest candidacy was triggered by their own election timeout. */
   readonly timedOut: Set<SourceId>;
-  /** The latest winner is one of them. */
+  /** True if the latest winner is in `timedOut`. */
   wonByTimeout: boolean;
 }
 
@@ -129,7 +132,7 @@ export class Conditions {
     }
   }
 
-  /** The name `node` is looked up each time, because a name such as `leader` moves on. */
+  /** `node` is resolved on every call, because a target such as `leader` can change. */
   #happened(condition: Happening, { position }: Since, node: string | undefined): boolean {
     const sources = this.#happenings.nodes(condition, position, (event) =>
       shows(event, condition) ? event.source : undefined,
@@ -152,7 +155,7 @@ export class Conditions {
     return chosen.length > 0 && chosen.every(is);
   }
 
-  /** On that one; on every one that runs; or on any. */
+  /** Tests the named node, all running nodes (`everywhere`), or any node if `where` is undefined. */
   #some(nodes: readonly NodeState[], where: string | undefined, is: (node: NodeState) => boolean): boolean {
     if (where === undefined) return nodes.some(is);
     if (where !== 'everywhere') return this.#all(nodes, where, is);
@@ -211,7 +214,10 @@ const STATUS: Record<'up' | 'down' | 'paused', readonly NodeState['status'][]> =
   paused: ['paused'],
 };
 
-/** A log of Paxos may hold a later entry and not this one. */
+/**
+ * True if the entry at `index` has reached this stage on the node. A Paxos log can have gaps, so the last
+ * index is not enough.
+ */
 function has(
   node: NodeState,
   stage: 'appended' | 'durable' | 'committed' | 'applied',

@@ -1,9 +1,9 @@
-/** Whether messages find their way to a node, as far as connections go. */
+/** Checks whether nodes have working connections to each other. */
 import type { NodeState } from '../../trace/model/state.ts';
 
 /**
- * Everybody proposes, and reaches the others: where nobody leads, a write can be served from then on. In a fork some may be down or paused from the
- * beginning, or only learn on a new disk, and a majority is enough.
+ * True if a basic Paxos cluster is ready for writes: every active node is a connected proposer. In a fork,
+ * some nodes may start down, paused or as learners with a new disk, so a majority is enough.
  */
 export function canAllPropose(nodes: readonly NodeState[]): boolean {
   const present = nodes.filter((node) => !startsInactive(node) && node.role !== 'learner');
@@ -13,7 +13,7 @@ export function canAllPropose(nodes: readonly NodeState[]): boolean {
   );
 }
 
-/** Whether every node that is meant to run at the start is up and connected. */
+/** True if every node that should be running at the start is up and connected. */
 export function areAllConnected(nodes: readonly NodeState[]): boolean {
   return nodes.every((node) => startsInactive(node) || isConnected(node, nodes));
 }
@@ -24,8 +24,9 @@ function startsInactive({ status }: NodeState): boolean {
 }
 
 /**
- * Every other node that runs has a connection to it, and it has one to each of them. What is sent without one is lost, so who was just
- * started hears nothing for a moment. Simulated nodes have no port and need none.
+ * True if the node has connections to and from every other running node. Messages sent without a connection
+ * are lost, so a node that has just started briefly receives nothing. Simulated nodes have no port and need
+ * no connections.
  */
 export function isConnected(node: NodeState, nodes: readonly NodeState[]): boolean {
   if (node.status !== 'running') return false;

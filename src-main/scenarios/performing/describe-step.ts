@@ -1,4 +1,4 @@
-/** A step in words, nearly as the file says it, for messages. */
+/** Formats a step for messages, in nearly the same syntax as the file. */
 import { describeFault } from '../../trace/model/faults/describe-fault.ts';
 import { faultIn, type ScenarioStep } from '../language/step.ts';
 
@@ -19,7 +19,7 @@ export function describeStep(step: ScenarioStep): string {
 
 const BLOCKS = ['nemesis', 'repeat', 'parallel', 'expect'];
 
-/** `leaderWithin: 2000 ms`. */
+/** Formats one field, for example `leaderWithin: 2000 ms`. */
 export function fieldInWords(name: string, value: unknown): string {
   const isTime = typeof value === 'number' && TIMES.test(name);
   return `${name}: ${isTime ? `${value} ms` : inWords(value)}`;

@@ -1,4 +1,4 @@
-/** Looks whether what a step expects is so: at this moment, or over a stretch that begins with it. */
+/** Evaluates a step's expectations, either immediately or over an interval that starts at the step. */
 import { isMember } from '../../consensus/members.ts';
 import type { NodeId, Term } from '../../consensus/replica.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
@@ -14,15 +14,15 @@ import type { MetExpectation } from './met.ts';
 import type { StagedCluster } from '../../cluster/running-cluster.ts';
 import { pause } from '../../control/stage.ts';
 
-/** For what may be about to come about, and is not bounded by its expectation. */
+/** The default timeout for expectations that have no time limit of their own. */
 const SOON_MS = 10_000;
-/** A recording that lags further behind the run than this is not waited for. */
+/** The longest time to wait for a recording that lags behind the run. */
 const BEHIND_MS_MAX = 60_000;
 
-/** What came to pass while a stretch lasted, all of it recorded. */
+/** What was recorded during an interval. */
 interface Stretch {
   readonly untilNs: Nanoseconds;
-  /** Acknowledged writes. */
+  /** The number of acknowledged writes. */
   readonly writes: number;
 }
 
@@ -110,7 +110,7 @@ export class ExpectNow {
     return seen === undefined ? notRecorded(writes.text) : writes.meet(seen.writes);
   }
 
-  /** Compares all members that run. */
+  /** Compares the logs of all running members. */
   async #logsIdentical(withinMs: number): Promise<MetExpectation> {
     const met = await this.#comes(({ state }) => {
       const members = this.#members(state.nodes);
@@ -146,7 +146,7 @@ export class ExpectNow {
     return { text: `the log of ${id} holds entries of terms ${wanted || '–'}`, met, measured: found };
   }
 
-  /** A commit, and an acknowledgement, of what was not under way already. */
+  /** Waits for a new commit and acknowledgement, ignoring operations that were already in flight. */
   async #commitWithin(withinMs: number): Promise<MetExpectation> {
     const text = `a commit within ${withinMs} ms`;
     const begunNs = this.#cluster.nowNs;
@@ -215,7 +215,7 @@ export class ExpectNow {
     return { text: `the voters are ${wanted}`, met, measured: found(this.#live.latest) };
   }
 
-  /** Elected between the two moments, among the events that came since then. */
+  /** Returns the nodes that were elected between `fromNs` and `toNs`, looking at events after `position`. */
   #electedSince(position: number, fromNs: Nanoseconds, toNs = Infinity): NodeId[] {
     return this.#live
       .eventsSince(position)
@@ -225,8 +225,8 @@ export class ExpectNow {
   }
 
   /**
-   * Lets so much time pass and resolves once it is recorded. The recording lags behind the run: what it shows when a stretch begins or ends
-   * happened earlier. Undefined where it stays behind.
+   * Waits for `forMs` and resolves once that interval has been recorded. The recording lags behind the run,
+   * so both ends must be awaited. Resolves to undefined if the recording does not catch up.
    */
   async #stretch(forMs: number, text: string): Promise<Stretch | undefined> {
     const begun = await this.#recorded(this.#cluster.nowNs, text);
@@ -240,8 +240,9 @@ export class ExpectNow {
   }
 
   /**
-   * What `look` finds first in what happens from now on and so long, and after how many ms, also where that is recorded later; it is given
-   * who was elected meanwhile. Undefined where the recording stays behind.
+   * Returns the first result of `look` within the next `forMs` and the time until it appeared, even if the
+   * recording delivers it late. `look` also receives the nodes elected so far. Resolves to undefined if the
+   * recording does not catch up.
    */
   async #shown<T>(
     forMs: number,
@@ -254,7 +255,7 @@ export class ExpectNow {
     const find = (seen: Seen) => {
       if (seen.atNs < begunNs) return undefined;
       const elected = this.#electedSince(position, begunNs, endNs);
-      // A node that was elected later did not lead by then.
+      // Ignore nodes that were elected after the interval ended.
       const later = this.#electedSince(position, endNs);
       const nodes = seen.state.nodes.filter(({ id }) => !later.includes(id));
       const found = look({ ...seen, state: { ...seen.state, nodes } }, elected);
@@ -269,7 +270,10 @@ export class ExpectNow {
     return late ?? (this.#isEnding() ? none : undefined);
   }
 
-  /** What the recording shows once it has come to that moment, which has passed; of a run that is being ended, what it shows by then. */
+  /**
+   * Waits until the recording reaches `fromNs` and returns its time and write count. If the run is stopping,
+   * returns the latest values instead.
+   */
   async #recorded(
     fromNs: Nanoseconds,
     text: string,
@@ -283,9 +287,9 @@ export class ExpectNow {
     return seen ?? (this.#isEnding() && latest !== undefined ? figures(latest) : undefined);
   }
 
-  /** What `look` finds as the recording comes to what has happened by now. */
+  /** Returns the first result of `look` while the recording catches up with the run. */
   #later<T>(text: string, look: (seen: Seen) => T | undefined): Promise<T | undefined> {
-    // Where nothing else happens any more, this does.
+    // Record an event so that the recording advances even if the cluster is idle.
     this.#cluster.recordOperator({ kind: 'wait', until: text }, 'scenario');
     return this.#live.until(look, BEHIND_MS_MAX, this.#signal);
   }
@@ -295,7 +299,7 @@ export class ExpectNow {
     return seen === true;
   }
 
-  /** The run is being ended. */
+  /** True if the run is stopping. */
   #isEnding(): boolean {
     return this.#signal?.aborted === true;
   }
@@ -305,18 +309,21 @@ export class ExpectNow {
   }
 }
 
-/** Unknown is never a pass. */
+/** Fails an expectation that could not be observed. An unknown result never counts as a pass. */
 function notRecorded(text: string): MetExpectation {
   const measured = `nobody can say: the recording is more than ${BEHIND_MS_MAX / 1000} s behind the run`;
   return { text, met: false, measured };
 }
 
-/** A log of which only a snapshot is left ends with the last entry that went into it. */
+/** Returns the term of the last entry. For a fully compacted log, that is the snapshot's term. */
 function lastTerm({ log, snapshot }: NodeState): Term | undefined {
   return log.at(-1)?.term ?? snapshot?.term;
 }
 
-/** The hash as far as the recording shows it: an incarnation that has appended nothing yet has not said its own. */
+/**
+ * Compares two logs. Hashes are compared only if both are known, because a restarted node reports its hash
+ * with its first append.
+ */
 function isSameLog(one: NodeState, other: NodeState): boolean {
   const sameHash = one.lastHash === 0 || other.lastHash === 0 || one.lastHash === other.lastHash;
   return (

@@ -1,4 +1,4 @@
-/** Begins and ends the faults of a scenario's steps: what a draft leaves open is filled in when its step comes. */
+/** Injects and heals the faults in a scenario's steps, resolving their targets when the step runs. */
 import type { NodeId } from '../../consensus/replica.ts';
 import type { Command } from '../../trace/model/commands.ts';
 import type { FaultId } from '../../trace/model/events.ts';
@@ -47,14 +47,14 @@ export class FaultActor {
   async begin(draft: FaultDraft, forMs: number | undefined, name: string | undefined): Promise<void> {
     const ids: FaultId[] = [];
     for (const fault of await this.faultsOf(draft)) {
-      // A stopped process can be killed, and one that is dead already stays so.
+      // A paused process can still be killed, and killing a node that is already down has no effect.
       const { fault: id } = await this.#ask(commandOf(fault, forMs));
       if (id !== undefined) ids.push(id);
     }
     if (name !== undefined) this.#names.give(name, ids);
   }
 
-  /** Ends the faults of these names, or every fault. */
+  /** Heals the named faults, or all faults if `names` includes `all`. */
   async heal(names: readonly string[]): Promise<void> {
     if (names.includes('all')) {
       await this.#ask({ kind: 'heal' }, { allMendedBut: 'nobody' });
@@ -64,7 +64,10 @@ export class FaultActor {
       for (const fault of this.#names.acting(name)) await this.#ask({ kind: 'end-fault', fault });
   }
 
-  /** Held messages pass, are dropped or doubled. Throws {@link Refused} where there are not so many. */
+  /**
+   * Delivers, drops or duplicates held messages. Throws {@link Refused} if too few matching messages are
+   * held.
+   */
   async release({ on, from, messages, count, skip = 0, newest, how }: ReleaseForm): Promise<void> {
     const node = await this.#cast.one(on);
     const sender = from === undefined ? undefined : await this.#cast.one(from);
@@ -93,7 +96,7 @@ export class FaultActor {
     await this.#ask({ kind: 'stepping', on });
   }
 
-  /** One message after another, as soon as there is one. */
+  /** Delivers `count` messages one at a time, waiting for each to be held first. */
   async step(count: number, msMax: number, signal?: AbortSignal): Promise<void> {
     for (let done = 0; done < count; done++) {
       await this.#live.until(
@@ -106,7 +109,7 @@ export class FaultActor {
     }
   }
 
-  /** What a draft means now. */
+  /** Resolves a step's fault into concrete faults for the current state of the cluster. */
   async faultsOf(draft: FaultDraft): Promise<Fault[]> {
     switch (draft.kind) {
       case 'whole':
@@ -174,7 +177,7 @@ export class FaultActor {
     return ['links', chosenLinks(shape.links, nodes, (target) => this.#cast.now(target))];
   }
 
-  /** One fault for each two regions with nodes in them. */
+  /** Returns one delay fault for each ordered pair of regions that contain nodes. */
   #between(regions: Readonly<Record<NodeId, string>>): Fault[] {
     const links = new Map<string, Fault & { type: 'delay' }>();
     for (const [from, fromRegion] of Object.entries(regions))
@@ -193,7 +196,7 @@ export class FaultActor {
     return [...links.values()];
   }
 
-  /** Waits for those that are not known yet. */
+  /** Waits until all targets can be resolved. */
   async #settle(targets: readonly (string | undefined)[]): Promise<void> {
     for (const target of targets) if (target !== undefined) await this.#cast.resolve(target);
   }
@@ -203,7 +206,10 @@ export class FaultActor {
   }
 }
 
-/** A plain fault has a command of its own. */
+/**
+ * Converts a fault into a command. An untimed kill, stop or pause has a dedicated command; other faults use
+ * `inject`.
+ */
 function commandOf(fault: Fault, forMs: number | undefined): Command {
   const { type } = fault;
   const isPlain = type === 'stop' || type === 'pause' || (type === 'kill' && fault.point === undefined);
@@ -211,7 +217,7 @@ function commandOf(fault: Fault, forMs: number | undefined): Command {
   return { kind: 'inject', fault, ...(forMs === undefined ? {} : { forMs }) };
 }
 
-/** In random order. */
+/** Returns a copy of the items in random order. */
 export function shuffled<T>(items: readonly T[], random: () => number): T[] {
   const drawn = [...items];
   for (let at = drawn.length - 1; at > 0; at--) {

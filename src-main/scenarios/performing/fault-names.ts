@@ -1,13 +1,13 @@
-/** Faults by the names that steps gave them (`as: cut`). */
+/** Maps the names that steps give to faults (`as: cut`) to fault ids. */
 import { Refused } from '../../trace/model/refused.ts';
 import type { FaultId } from '../../trace/model/events.ts';
 import type { StagedCluster } from '../../cluster/running-cluster.ts';
 
 export class FaultNames {
   readonly #cluster: StagedCluster;
-  /** The latest under each name. */
+  /** The faults that were most recently given each name. */
   readonly #ids = new Map<string, readonly FaultId[]>();
-  /** All that ever had the name. */
+  /** All faults that have ever had each name. */
   readonly #ever = new Map<string, FaultId[]>();
 
   constructor(cluster: StagedCluster) {
@@ -19,7 +19,7 @@ export class FaultNames {
     this.#ever.set(name, [...(this.#ever.get(name) ?? []), ...ids]);
   }
 
-  /** Faults of the name that still act. Throws {@link Refused} where nothing had the name. */
+  /** Returns the active faults with this name. Throws {@link Refused} if the name was never assigned. */
   acting(name: string): readonly FaultId[] {
     const ids = this.#ids.get(name);
     if (ids === undefined) throw new Refused(`No fault was given the name "${name}".`);
@@ -30,7 +30,7 @@ export class FaultNames {
     return name === 'all' ? this.#cluster.faults.length === 0 : this.acting(name).length === 0;
   }
 
-  /** Name -> every fault that had it, for who judges the run. */
+  /** All faults that have ever had each name, for evaluating expectations after the run. */
   get every(): Readonly<Record<string, readonly FaultId[]>> {
     return Object.fromEntries(this.#ever);
   }

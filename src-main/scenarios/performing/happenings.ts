@@ -1,9 +1,12 @@
-/** The events since a wait began, folded. Each event is looked at once for each condition: a grader asks after every event of a run. */
+/**
+ * Incrementally folds the events since a wait started. Each event is visited once per condition, because the
+ * grader evaluates conditions after every event.
+ */
 import type { NodeId } from '../../consensus/replica.ts';
 import type { Watched } from '../../control/live-state.ts';
 import type { TraceEvent } from '../../trace/model/events.ts';
 
-/** The fold of the events between two positions. */
+/** The cached result of folding the events between two positions. */
 interface Folded {
   readonly from: number;
   to: number;
@@ -18,7 +21,10 @@ export class Happenings {
     this.#recording = recording;
   }
 
-  /** Folds the events from the position `from` on with `take`. One condition always comes with the same `begin` and `take`. */
+  /**
+   * Folds the events from position `from` onwards with `take`. A given condition must always be passed with
+   * the same `begin` and `take`.
+   */
   fold<T>(condition: object, from: number, begin: () => T, take: (value: T, event: TraceEvent) => void): T {
     let known = this.#folded.get(condition);
     if (known?.from !== from) this.#folded.set(condition, (known = { from, to: from, value: begin() }));
@@ -31,7 +37,11 @@ export class Happenings {
     return value;
   }
 
-  /** The nodes to which it has happened. @param toWhom undefined for an event that shows nothing */
+  /**
+   * Returns the nodes affected by a matching event.
+   *
+   * @param toWhom Returns the affected node, or undefined if the event does not match.
+   */
   nodes(
     condition: object,
     from: number,

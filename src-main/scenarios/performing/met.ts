@@ -1,12 +1,12 @@
-/** An expectation with what was found. */
+/** The result of evaluating an expectation. */
 export interface MetExpectation {
   text: string;
   met: boolean;
   measured: string;
-  /** The step that expected it; absent: the scenario as a whole. */
+  /** The step that contains the expectation. Absent for the scenario's top-level expectations. */
   step?: number;
-  /** Only where the run was ended before it could be looked at; `met` is false then. */
+  /** Set if the run was stopped before the expectation could be evaluated. `met` is then false. */
   judged?: false;
-  /** Where it was looked at and not met: the moment, since the run's start. */
+  /** For a failed expectation, the time of the failure since the start of the run. */
   atMs?: number;
 }

@@ -1,4 +1,4 @@
-/** Draws the faults of a random nemesis, within what the protocol promises to survive. */
+/** Generates random nemesis actions, limited to what the protocol is supposed to tolerate. */
 import { underLeader } from '../../consensus/log-options.ts';
 import type { ProtocolId, ProtocolOptions } from '../../consensus/protocols.ts';
 import type { NodeId } from '../../consensus/replica.ts';
@@ -16,26 +16,26 @@ import { NEMESIS_WEIGHTS, type NemesisKind, type NemesisPlan } from '../language
 import { nemesisLacks } from '../language/protocol-flaws.ts';
 import { shuffled } from './fault-actor.ts';
 
-/** What the draw goes by. */
+/** The cluster state that the choice of an action depends on. */
 export interface NemesisView {
   readonly nodes: readonly NodeId[];
   readonly leader: NodeId | undefined;
-  /** Nodes that may still be taken out: a majority runs without them. */
+  /** Nodes that can be taken down while a majority keeps running. */
   readonly expendable: readonly NodeId[];
-  /** Voters that may give their vote away for a while or for good. */
+  /** Voters that can be demoted temporarily or replaced. */
   readonly exchangeable: readonly NodeId[];
-  /** Names for a new node. */
+  /** Unused names for a new node. */
   readonly free: readonly NodeId[];
   readonly options: ProtocolOptions;
 }
 
-/** An operator's wish, or a fault. */
+/** A generated action: a fault or an operator command. */
 export type Drawn =
   | { readonly kind: 'fault'; readonly fault: Fault }
   | { readonly kind: 'transfer' | 'snapshot' | 'campaign'; readonly node: NodeId }
-  /** The disk of a voter is damaged or empty, and has to be replaced. */
+  /** A voter's disk is corrupted or wiped, and must be replaced. */
   | { readonly kind: 'lost-disk'; readonly node: NodeId; readonly fault: Fault }
-  /** Without a successor the voter gets its vote back. */
+  /** Replaces a voter with `successor`. Without a successor, the voter is demoted and promoted again. */
   | { readonly kind: 'membership'; readonly node: NodeId; readonly successor?: NodeId };
 
 export class NemesisDice {
@@ -80,7 +80,7 @@ export class NemesisDice {
     return this.#weights.at(-1)?.[0] ?? 'partition';
   }
 
-  /** undefined where the kind cannot be done now. */
+  /** Generates an action of this kind, or returns undefined if none is currently possible. */
   draw(kind: NemesisKind, view: NemesisView): Drawn | undefined {
     const fault = this.#onNode(kind, view) ?? this.#onLinks(kind, view);
     if (fault !== undefined) return { kind: 'fault', fault };
@@ -108,7 +108,10 @@ export class NemesisDice {
     return { kind: 'lost-disk', node, fault };
   }
 
-  /** A lease rests on clocks that keep their bound: where reads go by it, nothing else is done to them. */
+  /**
+   * Generates a clock fault. Leases rely on bounded clock drift, so with lease reads only drift within that
+   * bound is allowed.
+   */
   #onClock(kind: NemesisKind, { nodes, expendable, options }: NemesisView): Fault | undefined {
     const node = this.pick(nodes);
     if (node === undefined) return undefined;
@@ -120,7 +123,7 @@ export class NemesisDice {
     const { max } = options.electionTimeoutMs;
     switch (kind) {
       case 'clock-step': {
-        // Turned back, it stands still until that time has come again.
+        // A clock that is set back stalls until it reaches its previous time again.
         const byMs = this.chance(0.5)
           ? this.between({ min: 50, max: 3 * max })
           : -this.between({ min: 50, max });

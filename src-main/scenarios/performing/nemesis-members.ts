@@ -1,4 +1,7 @@
-/** Membership that changes while faults act: one exchange at a time, after which as many have a vote as before. */
+/**
+ * Changes the membership while faults are active. Only one change runs at a time, and each ends with the
+ * original number of voters.
+ */
 import { isJoint } from '../../consensus/members.ts';
 import type { NodeId } from '../../consensus/replica.ts';
 import type { WantedChange } from '../../trace/model/commands.ts';
@@ -7,7 +10,7 @@ import type { Watched } from '../../control/live-state.ts';
 import type { Ask } from '../../control/performer.ts';
 import type { StagedCluster } from '../../cluster/running-cluster.ts';
 
-/** How long an exchange may still take once nothing disturbs it. */
+/** How long a membership change may take after all faults have been healed. */
 export const UNDISTURBED_MS_MAX = 30_000;
 
 const NAMES: readonly NodeId[] = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6', 'n7', 'n8', 'n9'];
@@ -29,24 +32,29 @@ export class MemberExchange {
     this.#ask = ask;
   }
 
-  /** Voters that may be exchanged now: none while somebody is. */
+  /** The voters that can be changed now. Empty while another change is in progress. */
   get exchangeable(): readonly NodeId[] {
     const configuration = committedConfiguration(this.#live.latest);
     if (this.#underWay !== undefined || configuration === undefined || isJoint(configuration)) return [];
     return configuration.voters.length < 3 ? [] : configuration.voters;
   }
 
-  /** The node whose disk is being replaced, or should have been: on the old one it refuses to start. */
+  /**
+   * The node whose disk is being replaced, or whose replacement failed. It cannot start from its old disk.
+   */
   get replaced(): NodeId | undefined {
     return this.#replaced;
   }
 
-  /** Names that a new node may have. */
+  /** The node names that are not in use. */
   get free(): readonly NodeId[] {
     return NAMES.filter((name) => !this.#cluster.nodes.some(({ id }) => id === name));
   }
 
-  /** The voter loses its vote and gets it back, or gives it to a new node and is removed. It takes its time; see {@link settled}. */
+  /**
+   * Starts demoting and re-promoting the voter, or replacing it with `successor`. Use {@link settled} to wait
+   * for the result.
+   */
   begin(voter: NodeId, successor: NodeId | undefined, disturbed: Disturbed): void {
     const ask = this.#asking(disturbed);
     this.#replaced = undefined;
@@ -55,7 +63,10 @@ export class MemberExchange {
     );
   }
 
-  /** The voter, which has lost its disk, gets an empty one, and its vote back once it has caught up. See {@link settled}. */
+  /**
+   * Starts giving the voter an empty disk and promoting it once it has caught up. Use {@link settled} to wait
+   * for the result.
+   */
   replaceDisk(voter: NodeId, disturbed: Disturbed): void {
     this.#replaced = voter;
     this.#see(this.#getsNewDisk(voter, this.#asking(disturbed)));
@@ -67,7 +78,7 @@ export class MemberExchange {
 
   #see(exchange: Promise<void>): void {
     this.#underWay = exchange;
-    // Whoever asks how it went is told.
+    // A failure is reported by `settled`.
     this.#underWay.then(
       () => {
         this.#underWay = undefined;
@@ -77,7 +88,7 @@ export class MemberExchange {
     );
   }
 
-  /** Resolves once nobody is being exchanged. Rejects when an exchange did not come about. */
+  /** Resolves when no change is in progress. Rejects if a change failed. */
   async settled(): Promise<void> {
     await this.#underWay;
   }
