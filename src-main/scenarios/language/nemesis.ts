@@ -53,8 +53,8 @@ export type NemesisKind = keyof typeof NEMESIS_WEIGHTS;
 export const NEMESIS_KINDS = Object.keys(NEMESIS_WEIGHTS) as readonly NemesisKind[];
 
 const weight = z
-  .number(withLimits('a weight is a number'))
-  .min(0, 'a weight is not negative')
+  .number(withLimits('a numeric weight'))
+  .min(0, 'a weight must not be negative')
   .max(1_000)
   .optional();
 const weights = z.strictObject(
@@ -65,7 +65,7 @@ export const nemesisForm = z
   .strictObject({
     for: durationSchema,
     /** Defaults to the run's seed. */
-    seed: z.int(withLimits('a seed is a whole number')).min(0).max(0xffffffff).optional(),
+    seed: z.int(withLimits('an integer seed')).min(0).max(0xffffffff).optional(),
     /** The interval between the starts of two faults. */
     every: rangeForm.default({ min: 300, max: 1_500 }),
     lasting: rangeForm.default({ min: 300, max: 2_500 }),
@@ -78,11 +78,11 @@ export const nemesisForm = z
      * are healthy.
      */
     stable: z
-      .enum(['random', 'crash', 'cut', 'bridge', 'healed'], 'random, crash, cut, bridge or healed')
+      .enum(['random', 'crash', 'cut', 'bridge', 'healed'], 'expected random, crash, cut, bridge or healed')
       .default('random'),
   })
   .refine(({ weights: given }) => given === undefined || Object.values(given).some((one) => (one ?? 0) > 0), {
     path: ['weights'],
-    error: 'some weight is above 0',
+    error: 'at least one weight must be greater than 0',
   });
 export type NemesisPlan = z.infer<typeof nemesisForm>;

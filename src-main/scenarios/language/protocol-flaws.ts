@@ -115,7 +115,7 @@ function flawOfStep(protocol: ProtocolId, step: ScenarioStep): ProtocolFlaw | un
   const name = protocolName(protocol);
   const flaw = (field: string, why: string): ProtocolFlaw => ({
     path: [field],
-    message: `${name} has no step "${field}": ${why}.${field === 'promote' ? STAYS_LEARNER : ''} Use Raft, or remove the step`,
+    message: `${name} does not support the step "${field}": ${why}.${field === 'promote' ? STAYS_LEARNER : ''} Use Raft, or remove the step`,
   });
   for (const [field, kind] of Object.entries(ASKED) as [keyof typeof ASKED, OperatorInput['kind']][]) {
     const why = step[field] === undefined ? undefined : refuses?.[kind];
@@ -124,11 +124,11 @@ function flawOfStep(protocol: ProtocolId, step: ScenarioStep): ProtocolFlaw | un
   for (const [kind, weight] of Object.entries(step.nemesis?.weights ?? {}) as [NemesisKind, number][]) {
     const why = weight > 0 ? nemesisLacks(protocol, kind) : undefined;
     if (why !== undefined)
-      return { path: ['nemesis', 'weights', kind], message: `no ${kind} with ${name}: ${why}` };
+      return { path: ['nemesis', 'weights', kind], message: `${name} does not support ${kind}: ${why}` };
   }
   const foreign = Object.keys(step.options ?? {}).find((option) => !Object.hasOwn(options.forms, option));
   if (foreign !== undefined)
-    return { path: ['options', foreign], message: `${foreign} is no option of ${name}` };
+    return { path: ['options', foreign], message: `${foreign} is not an option of ${name}` };
   return (
     flawOfLeader(protocol, step) ??
     flawOfFault(protocol, step) ??
@@ -150,7 +150,7 @@ function flawOfLeader(protocol: ProtocolId, step: ScenarioStep): ProtocolFlaw | 
   if (!nobodyLeads(protocol)) return undefined;
   const [field, word] = nodesNamedIn(step).find(([, name]) => LED.includes(name)) ?? [];
   if (field === undefined) return undefined;
-  const message = `with ${protocolName(protocol)} nobody leads, so there is no ${word}; name a node, such as n1`;
+  const message = `${protocolName(protocol)} has no leader, so "${word}" is not a valid target; name a node, such as n1`;
   return { path: [field], message };
 }
 
@@ -162,11 +162,11 @@ function flawOfExpectations(
     if (!isExpectedUnder(expectation, protocol)) continue;
     const ofLeaders = OF_LEADERS.find((field) => expectation[field] !== undefined);
     if (ofLeaders !== undefined && nobodyLeads(protocol))
-      return { path: ['expect', at, ofLeaders], message: `with ${protocolName(protocol)} nobody leads` };
+      return { path: ['expect', at, ofLeaders], message: `${protocolName(protocol)} has no leader` };
     if (expectation.ballotsOutbid !== undefined && !nobodyLeads(protocol))
       return {
         path: ['expect', at, 'ballotsOutbid'],
-        message: `with ${protocolName(protocol)} a leader proposes for all, so nobody is outbid over a slot`,
+        message: `in ${protocolName(protocol)} only the leader proposes, so proposers do not compete for a slot`,
       };
     const flaw = flawOfCondition(protocol, ['expect', at, 'that'], expectation.that);
     if (flaw !== undefined) return flaw;
@@ -181,7 +181,7 @@ function flawOfCondition(
 ): ProtocolFlaw | undefined {
   if (condition === undefined || !('sentence' in condition) || !neverComes(protocol, condition))
     return undefined;
-  return { path, message: `with ${protocolName(protocol)} "${condition.sentence}" never comes about` };
+  return { path, message: `"${condition.sentence}" can never be true with ${protocolName(protocol)}` };
 }
 
 /** True if the condition can never hold under this protocol. */
@@ -228,5 +228,5 @@ function flawOfMessages(
 ): ProtocolFlaw | undefined {
   const foreign = types.find((type) => !Object.hasOwn(READ_PROTOCOLS[protocol].messages, type));
   if (foreign === undefined) return undefined;
-  return { path: [field], message: `${protocolName(protocol)} has no messages ${foreign}` };
+  return { path: [field], message: `${protocolName(protocol)} has no ${foreign} messages` };
 }

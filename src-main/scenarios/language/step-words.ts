@@ -14,38 +14,38 @@ type Qualifier = 'at' | 'after' | 'when' | 'within' | 'for' | 'as' | 'transition
 export const QUALIFIER_WORDS: Readonly<Record<Qualifier, Explained>> = {
   at: {
     examples: ['at: 3s'],
-    says: 'begins that long after the steps began; in a block, after the block began',
+    says: 'starts this long after the first step could start or, inside a block, after the block started',
   },
-  when: { examples: ['when: leader elected'], says: 'begins when this condition comes about' },
+  when: { examples: ['when: leader elected'], says: 'starts when this condition becomes true' },
   after: {
     examples: ['after: 2s', 'after: 1s to 2s', 'after: 2 to 3 heartbeats'],
-    says: 'begins that long after the step before, or after `when`; from between two it is drawn',
+    says: 'starts this long after the previous step, or after `when`; a range gives a random delay',
   },
   within: {
     examples: ['within: 20s'],
-    says: 'bounds what the step waits for, or asks of the replicas; 60 s otherwise',
+    says: 'the timeout for the step’s wait or command (default: 60 s)',
   },
-  for: { examples: ['for: 5s'], says: 'ends a fault after that time' },
+  for: { examples: ['for: 5s'], says: 'heals a fault after this time' },
   as: {
     examples: ['as: cut'],
-    says: 'names a fault, for `heal: cut`, `cut is over` and `during: cut`; or an operation',
+    says: 'names an operation, or names a fault for use in `heal: cut`, `cut is over` and `during: cut`',
   },
   refused: {
     examples: ['refused: expected', 'refused: allowed', 'refused: "is down"'],
-    says: 'the step must be refused, may be, or must be with these words; what is refused is recorded',
+    says: 'the step must be rejected, may be rejected, or must be rejected with a message that contains this text; rejections are recorded',
   },
   transition: {
     examples: ['transition: simple', 'transition: joint', 'transition: joint-explicit'],
-    says: 'how membership changes. Unless said, it is joint when more than one voter comes or goes; `joint-explicit` waits for `leave: joint`',
+    says: 'how the membership changes. By default, joint consensus is used if more than one voter is added or removed; `joint-explicit` waits for `leave: joint`',
   },
   awaited: {
     examples: ['awaited: false'],
-    says: 'of a change of membership: the leader is asked once, whatever it says, and nobody is stopped',
+    says: 'for a membership change: sends the request to the leader once, ignores the reply, and stops no nodes',
   },
 };
 
 const CALL =
-  'one operation. `node: n2` is asked first, with `only: true` alone; `outcome: ok`, `fail` or `unknown` is expected; `awaited: false` goes on at once';
+  'performs one operation. `node: n2` is contacted first, or exclusively with `only: true`; `outcome` expects `ok`, `fail` or `unknown`; `awaited: false` continues without waiting for the reply';
 
 /**
  * The documentation of each action, keyed by field. Null means that the field is documented with the
@@ -56,93 +56,102 @@ export const STEP_WORDS: Readonly<
 > = {
   heal: {
     examples: ['heal: all', 'heal: cut'],
-    says: 'ends every fault, resumes what is paused and restarts what is down; or ends the faults named. A node that refuses to start on its disk refuses the step, and everybody else is mended',
+    says: 'heals all faults, resumes paused nodes and restarts nodes that are down; or heals only the named faults. If a node cannot start from its disk, the step is rejected, but all other nodes are still healed',
   },
-  resume: { examples: ['resume: n2'], says: 'lets a paused node go on' },
+  resume: { examples: ['resume: n2'], says: 'resumes a paused node' },
   restart: {
     examples: ['restart: killed'],
-    says: 'starts a node on its own disk; one that refuses to start on it refuses the step',
+    says: 'restarts a node from its disk; the step is rejected if the node cannot start from it',
   },
   release: {
     examples: ['release: { on: n2, from: n1, count: 1 }', 'release: { on: n2, how: drop }'],
-    says: 'held messages pass, in the order in which they came; `how: drop`, or `twice`. `messages: [AppendEntries]` names types, `skip: 2` leaves the two that have waited longest, `newest: true` with a `count` lets the last ones overtake',
+    says: 'delivers held messages in arrival order; `how` can also be `drop` or `twice`. `messages: [AppendEntries]` filters by type, `skip: 2` keeps the two oldest held, and `newest: true` with a `count` lets the newest overtake the rest',
   },
   stepping: {
     examples: ['stepping: on', 'stepping: off'],
-    says: 'clocks stand still and every message waits',
+    says: 'freezes all clocks and holds every message',
   },
-  step: { examples: ['step: 3'], says: 'lets in so many messages, the one that has waited longest first' },
+  step: { examples: ['step: 3'], says: 'delivers this many messages, oldest first' },
   workload: {
     examples: ['workload: { clients: 20 }'],
-    says: 'so many clients from now on; the other fields as at the top of the file',
+    says: 'changes the number of clients; the other fields are the same as in the top-level `workload`',
   },
   options: {
     examples: ['options: { heartbeatMs: 50 }'],
-    says: 'every node goes by these timers or options from now on',
+    says: 'changes these timers or options on every node',
   },
   put: { examples: ['put: { key: x, value: 1 }'], says: CALL },
   get: {
     examples: ['get: { key: x, read: stale, node: $old, answer: stale }'],
-    says: 'the same; `read` is `log`, `read-index`, `lease` or `stale`. A `value` is expected (`null`: nothing is there), or an `answer`, `current` or `stale` by what the scenario’s own writes left there',
+    says: 'like `put`; `read` is `log`, `read-index`, `lease` or `stale`. Can expect a `value` (`null` if the key does not exist), or an `answer` that is `current` or `stale` relative to the scenario’s own writes',
   },
-  cas: { examples: ['cas: { key: x, from: 1, to: 2 }'], says: 'the same: writes where the key holds `from`' },
-  delete: { examples: ['delete: { key: x }'], says: 'the same' },
-  campaign: { examples: ['campaign: n2'], says: 'the node times out at once' },
-  forgetLeader: { examples: ['forgetLeader: n2'], says: 'the node forgets who leads' },
+  cas: {
+    examples: ['cas: { key: x, from: 1, to: 2 }'],
+    says: 'like `put`, but writes only if the key’s value is `from`',
+  },
+  delete: { examples: ['delete: { key: x }'], says: 'like `put`, but deletes the key' },
+  campaign: { examples: ['campaign: n2'], says: 'makes the node start an election immediately' },
+  forgetLeader: { examples: ['forgetLeader: n2'], says: 'makes the node forget the current leader' },
   transfer: {
     examples: ['transfer: n3', 'transfer: follower'],
-    says: 'hands the leadership over, to any voter that runs with `follower`. If it leads already, nothing happens',
+    says: 'transfers leadership; `follower` picks any running voter. Does nothing if the node is already the leader',
   },
   add: {
     examples: ['add: { node: n6, as: voter }'],
-    says: 'starts a node and takes it in, as a `learner` unless said',
+    says: 'starts a node and adds it to the cluster, as a `learner` by default',
   },
-  promote: { examples: ['promote: n6'], says: 'a learner becomes a voter once it has caught up' },
-  demote: { examples: ['demote: n2'], says: 'a voter becomes a learner' },
-  remove: { examples: ['remove: [n1, n2]'], says: 'takes nodes out and stops them' },
-  leave: { examples: ['leave: joint'], says: 'leaves a joint configuration that waits for it' },
+  promote: { examples: ['promote: n6'], says: 'makes a learner a voter once it has caught up' },
+  demote: { examples: ['demote: n2'], says: 'makes a voter a learner' },
+  remove: { examples: ['remove: [n1, n2]'], says: 'removes nodes from the cluster and stops them' },
+  leave: { examples: ['leave: joint'], says: 'leaves a joint configuration entered with `joint-explicit`' },
   replace: {
     examples: ['replace: n3'],
-    says: 'takes a node out, gives it an empty disk and takes it in again as a learner. With Paxos it keeps its place, learns from then on, and has no vote',
+    says: 'removes a node, gives it an empty disk and adds it back as a learner. In Paxos the node stays a member but can only learn, not vote',
   },
   snapshot: {
     examples: ['snapshot: all'],
-    says: 'saves a snapshot of what is applied now and compacts the log',
+    says: 'takes a snapshot of the applied state and compacts the log',
   },
-  copyDisk: { examples: ['copyDisk: n2'], says: 'keeps the copy on which `staleDisk` has it come back' },
-  let: { examples: ['let: { $old: leader }'], says: 'keeps who it is now under a name' },
+  copyDisk: {
+    examples: ['copyDisk: n2'],
+    says: 'saves the copy of the disk that `staleDisk` later restores',
+  },
+  let: {
+    examples: ['let: { $old: leader }'],
+    says: 'defines an alias for the node that currently matches the target',
+  },
   wait: {
     examples: ['wait: n2 is caught up', 'wait: { operations: 500 }'],
-    says: 'until the condition comes about, or so many operations are acknowledged',
+    says: 'waits until the condition is true, or until this many operations are acknowledged',
   },
   expect: {
     examples: ['expect: [{ leaderWithin: 2s }]'],
-    says: 'looks here and now, and notes it; the run goes on',
+    says: 'checks the expectations at this step and records the results; the run continues either way',
   },
   stable: {
     examples: ['stable: { healthy: [n1, n3], commitWithin: 2s, noLeaderChange: 3s }'],
-    says: 'from now on a connected majority is well: the rule `liveness` wants a new commit so soon, and after that nobody else elected for so long. Lasts until that was seen or is overdue',
+    says: 'declares that a connected majority is healthy. The `liveness` rule then requires a new commit within `commitWithin`, followed by no new leader for `noLeaderChange`. The step ends when this is confirmed or overdue',
   },
-  nemesis: { examples: ['nemesis: { for: 40s }'], says: 'draws faults at random, see below' },
+  nemesis: { examples: ['nemesis: { for: 40s }'], says: 'injects random faults; see below' },
   repeat: {
     examples: [
       'repeat: { times: 3, every: 2s, steps: [{ kill: leader }, { restart: killed }] }',
       'repeat: { soak: true, steps: [{ nemesis: { for: 40s } }] }',
     ],
-    says: 'again and again; `for: 10s` instead of `times`. A soak: once, or for as long as `--for 10m` says on the command line, in whole rounds',
+    says: 'repeats the steps; use `for: 10s` instead of `times` to repeat for a duration. A soak runs once, or in whole rounds for the time given with `--for 10m` on the command line',
   },
   parallel: {
     examples: ['parallel: [[{ kill: n1 }], [{ after: 1s, kill: n2 }]]'],
-    says: 'several lists of steps at the same time',
+    says: 'runs several lists of steps concurrently',
   },
-  say: { examples: ['say: The leader dies'], says: 'a caption in the recording' },
+  say: { examples: ['say: The leader dies'], says: 'adds a caption to the recording' },
   handOver: {
     examples: ['handOver: { exercise: lost-leader }', 'point: right', 'answer: { question: who, choice: 1 }'],
-    says: 'stand in what is made of an [exercise](writing-exercises.md)',
+    says: 'used in the scenarios that are generated from an [exercise](writing-exercises.md)',
   },
   point: null,
   answer: null,
-  end: { examples: ['end: run'], says: 'ends the run: the last step' },
+  end: { examples: ['end: run'], says: 'ends the run; must be the last step' },
 };
 
 /** An example step for each fault. The manual's page on faults explains what they do. */

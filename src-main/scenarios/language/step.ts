@@ -26,27 +26,25 @@ import { nemesisForm } from './nemesis.ts';
 const newcomer = z.strictObject(
   {
     node: nodeName,
-    as: z.enum(['learner', 'voter'], 'a node joins as learner or as voter').default('learner'),
+    as: z.enum(['learner', 'voter'], 'a node must join as learner or voter').default('learner'),
   },
   {
     error: ({ code }) =>
-      code === 'invalid_type' ? 'a node to add is a record such as { node: n6, as: learner }' : undefined,
+      code === 'invalid_type' ? 'expected a mapping such as { node: n6, as: learner }' : undefined,
   },
 );
 
 const waitRecord = z
   .strictObject({
     /** Waits for any leader, or for this node to become the leader. */
-    leader: z
-      .union([z.literal('any'), nodeName], { error: 'a leader is any or a node such as n2' })
-      .optional(),
+    leader: z.union([z.literal('any'), nodeName], { error: 'expected any or a node such as n2' }).optional(),
     /** Waits until this many operations have been acknowledged since the step started. */
     operations: z.int(withLimits('a number of operations')).min(1).max(100_000_000).optional(),
     caughtUp: manyTargets.optional(),
     compacted: manyTargets.optional(),
   })
   .refine((fields) => countOf(fields) === 1, {
-    error: 'a step waits for exactly one of leader, operations, caughtUp, compacted',
+    error: 'a step must wait for exactly one of leader, operations, caughtUp, compacted',
   });
 export type WaitFor = z.infer<typeof waitRecord>;
 
@@ -61,16 +59,16 @@ const releaseForm = z
     /** How many of the oldest messages to keep holding. */
     skip: z.int(withLimits('a number of messages')).min(0).max(200).optional(),
     /** Releases the newest messages instead, so that they overtake the others. */
-    newest: z.literal(true, 'only true makes sense').optional(),
-    how: z.enum(['deliver', 'drop', 'twice'], 'deliver, drop or twice').default('deliver'),
+    newest: z.literal(true, 'the only valid value is true').optional(),
+    how: z.enum(['deliver', 'drop', 'twice'], 'expected deliver, drop or twice').default('deliver'),
   })
   .refine(({ newest, count }) => newest === undefined || count !== undefined, {
     path: ['newest'],
-    error: 'the newest are so many: give their count',
+    error: '"newest" requires a count',
   })
   .refine(({ newest, skip }) => newest === undefined || skip === undefined, {
     path: ['skip'],
-    error: 'either the newest pass, or those behind some that are skipped',
+    error: '"newest" and "skip" cannot be combined',
   });
 export type ReleaseForm = z.infer<typeof releaseForm>;
 
@@ -86,7 +84,9 @@ export type StableForm = z.infer<typeof stableForm>;
 /** The membership fields that can be combined in one step and are applied as a single change. */
 export const CHANGES = ['add', 'promote', 'demote', 'remove'] as const;
 
-const nameOfExercise = z.string().regex(/^[a-z0-9-]{1,64}$/, 'the name of an exercise');
+const nameOfExercise = z
+  .string()
+  .regex(/^[a-z0-9-]{1,64}$/, 'expected a name made of lowercase letters, digits and hyphens');
 
 const actions = {
   ...optional(FAULT_FORMS),
@@ -95,12 +95,12 @@ const actions = {
   /** The names of the faults to heal, or `all`. */
   heal: z
     .union([z.literal('all'), givenName, z.array(givenName).min(1).max(50)], {
-      error: 'what is healed is all, or faults by the names that steps gave them (as: cut)',
+      error: 'expected all, or the names that earlier steps gave to faults (as: cut)',
     })
     .optional(),
   release: releaseForm.optional(),
   /** While on, all clocks are frozen and messages are held until a `step` delivers them. */
-  stepping: z.enum(['on', 'off'], 'on or off').optional(),
+  stepping: z.enum(['on', 'off'], 'expected on or off').optional(),
   /** Delivers this many held messages, starting with the oldest in the cluster. */
   step: z.int(withLimits('a number of messages')).min(1).max(1_000).optional(),
   copyDisk: faultTarget.optional(),
@@ -118,7 +118,7 @@ const actions = {
   snapshot: manyTargets.optional(),
   campaign: oneTarget.optional(),
   forgetLeader: oneTarget.optional(),
-  let: z.record(boundName, oneTarget, 'names for nodes, such as { $old: leader }').optional(),
+  let: z.record(boundName, oneTarget, 'expected node aliases such as { $old: leader }').optional(),
   wait: z.union([conditionForm, waitRecord]).optional(),
   nemesis: nemesisForm.optional(),
   /** Declares a set of nodes healthy, so that the cluster must make progress and keep its leader. */
@@ -140,7 +140,7 @@ const actions = {
     })
     .optional(),
   /** Submits the event that breaks a rule, as a student would in an exercise. */
-  point: z.literal('right', 'a step can only point at the right event').optional(),
+  point: z.literal('right', 'the only valid value is right').optional(),
   /** Answers an exercise question with the number of a choice, as a student would. */
   answer: z.strictObject({ question: nameOfExercise, choice: z.int().min(1).max(6) }).optional(),
   end: z.literal('run').optional(),
@@ -161,12 +161,12 @@ const circumstances = {
   /** A name for the fault or the operation. */
   as: givenName.optional(),
   transition: z
-    .enum(['auto', 'simple', 'joint', 'joint-explicit'], 'auto, simple, joint or joint-explicit')
+    .enum(['auto', 'simple', 'joint', 'joint-explicit'], 'expected auto, simple, joint or joint-explicit')
     .optional(),
   /**
    * If false, a membership change is sent to the leader once, the reply is ignored, and no nodes are stopped.
    */
-  awaited: z.literal(false, 'only false makes sense').optional(),
+  awaited: z.literal(false, 'the only valid value is false').optional(),
   /**
    * Whether the step must (`expected`) or may (`allowed`) be rejected. Any other string requires a rejection
    * message that contains it.
@@ -192,7 +192,7 @@ export interface ScenarioStep extends PlainStep {
 }
 
 const block: z.ZodType<ScenarioStep[]> = z.lazy(() =>
-  z.array(stepSchema).min(1, 'at least one step').max(100),
+  z.array(stepSchema).min(1, 'at least one step is required').max(100),
 );
 
 const blocks = {
@@ -206,17 +206,17 @@ const blocks = {
        * Runs once or, if the run has a duration (`quorum-lab run --for 10m`), until that has elapsed. The
        * nemesis of the last round is shortened to fit.
        */
-      soak: z.literal(true, 'only true makes sense').optional(),
+      soak: z.literal(true, 'the only valid value is true').optional(),
       steps: block,
     })
     .refine(({ times, for: forMs, soak }) => times !== undefined || forMs !== undefined || soak === true, {
-      error: 'say how often (times: 3) or for how long (for: 10s); soak: true is for as long as the run',
+      error: 'specify a count (times: 3), a duration (for: 10s), or soak: true to repeat for the whole run',
     })
     .refine(
       ({ times, for: forMs, every, soak }) => soak !== true || (times ?? forMs ?? every) === undefined,
       {
         path: ['soak'],
-        error: 'a soak lasts as long as the run: leave times, for and every away',
+        error: 'a soak lasts for the whole run; remove times, for and every',
       },
     )
     .optional(),
@@ -239,7 +239,7 @@ const ACTIONS = [
   'workload',
   'options',
   ...Object.keys(CALL_FORMS),
-  'change of membership (add, promote, demote, remove)',
+  'a membership change (add, promote, demote, remove)',
   'leave',
   'replace',
   'transfer',
@@ -263,27 +263,27 @@ const FAULTS_AND_CALLS: readonly string[] = [...FAULT_FIELDS, ...Object.keys(CAL
 
 export const stepSchema: z.ZodType<ScenarioStep> = z
   .strictObject({ ...plainStep.shape, ...blocks })
-  .refine(doesOneThing, { error: `a step does exactly one of ${ACTIONS.join(', ')}` })
+  .refine(doesOneThing, { error: `a step must have exactly one of ${ACTIONS.join(', ')}` })
   .refine((fields) => fields.transition === undefined || changesMembership(fields), {
     path: ['transition'],
-    error: 'a transition belongs to a change of membership (add, promote, demote, remove)',
+    error: '"transition" applies only to a membership change (add, promote, demote, remove)',
   })
   .refine(({ awaited, add, ...fields }) => awaited === undefined || (!add && changesMembership(fields)), {
     path: ['awaited'],
     error:
-      'only a change of membership that starts no node can go unawaited; of an operation, write it into its record',
+      '"awaited" applies here only to a membership change that adds no node; for a client operation, put it inside the operation',
   })
   .refine((fields) => fields.for === undefined || faultIn(fields) !== undefined, {
     path: ['for'],
-    error: 'only a fault acts for a time',
+    error: '"for" applies only to faults',
   })
   .refine((fields) => fields.as === undefined || FAULTS_AND_CALLS.some((field) => hasField(fields, field)), {
     path: ['as'],
-    error: 'only a fault or an operation is given a name',
+    error: '"as" applies only to faults and operations',
   })
   .refine(({ at, after }) => at === undefined || after === undefined, {
     path: ['after'],
-    error: 'a step begins either at a time or after one',
+    error: '"at" and "after" cannot be combined',
   });
 
 export function changesMembership(fields: { readonly [field: string]: unknown } | ScenarioStep): boolean {

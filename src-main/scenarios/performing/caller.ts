@@ -60,13 +60,17 @@ export class Caller {
     written: string | null | undefined,
   ): void {
     const form: Partial<CallForm<'get'>> = { ...step[field] };
-    const said = `${outcome}${outcome === 'ok' && field === 'get' ? `, ${shown(value)}` : ''}${error === null ? '' : ` (${error})`}${node === null ? '' : ` by ${node}`}`;
+    const said = `${outcome}${outcome === 'ok' && field === 'get' ? `, ${shown(value)}` : ''}${error === null ? '' : ` (${error})`}${node === null ? '' : ` from ${node}`}`;
     const what = `${field} ${form.key}${step.as === undefined ? '' : ` (${step.as})`}`;
     if (form.outcome !== undefined)
-      this.#met({ text: `${what} ends as ${form.outcome}`, met: outcome === form.outcome, measured: said });
+      this.#met({
+        text: `${what} has the outcome ${form.outcome}`,
+        met: outcome === form.outcome,
+        measured: said,
+      });
     if (field === 'get' && form.value !== undefined)
       this.#met({
-        text: `${what} gives ${shown(form.value)}`,
+        text: `${what} returns ${shown(form.value)}`,
         met: outcome === 'ok' && value === form.value,
         measured: said,
       });

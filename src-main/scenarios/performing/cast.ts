@@ -47,7 +47,7 @@ export class Cast {
    */
   async resolve(target: Target): Promise<NodeId[]> {
     const found = await this.#find(target);
-    if (found.length === 0) throw new Refused(`There is no ${target} now.`);
+    if (found.length === 0) throw new Refused(`No node currently matches "${target}".`);
     return found;
   }
 

@@ -64,9 +64,9 @@ export class ExpectNow {
     if (that !== undefined) {
       const since = sinceNow(this.#live);
       const met = await this.#comes((seen) => this.#conditions.holds(that, since, seen), withinMs ?? SOON_MS);
-      return { text: that.sentence, met, measured: met ? 'so it was' : 'it did not come about' };
+      return { text: that.sentence, met, measured: met ? 'true' : 'never became true' };
     }
-    throw new Error('This expectation is judged when all is over.');
+    throw new Error('This expectation can only be evaluated after the run.');
   }
 
   async #leader(expected: string, withinMs: number): Promise<MetExpectation> {
@@ -74,8 +74,8 @@ export class ExpectNow {
       found !== undefined && (expected === 'any' || found === expected);
     const met = await this.#comes((seen) => is(leaderOf(seen)), withinMs);
     const found = leaderOf(this.#live.latest);
-    const text = expected === 'any' ? 'somebody leads' : `${expected} leads`;
-    return { text, met, measured: found === undefined ? 'nobody leads' : `${found} leads` };
+    const text = expected === 'any' ? 'there is a leader' : `${expected} is the leader`;
+    return { text, met, measured: found === undefined ? 'no leader' : `${found} is the leader` };
   }
 
   async #leaderWithin(withinMs: number): Promise<MetExpectation> {
@@ -83,14 +83,14 @@ export class ExpectNow {
     const seen = await this.#shown(withinMs, text, (shown, elected) => leaderOf(shown) ?? elected[0]);
     if (seen === undefined) return notRecorded(text);
     const { found, afterMs } = seen;
-    const measured = found === undefined ? 'nobody leads' : `${found} after ${afterMs.toFixed(0)} ms`;
+    const measured = found === undefined ? 'no leader' : `${found} after ${afterMs.toFixed(0)} ms`;
     return { text, met: found !== undefined, measured };
   }
 
   async #noLeader(forMs: number, among: readonly string[] | undefined): Promise<MetExpectation> {
     const nodes = among === undefined ? undefined : await this.#cast.resolveAll(among);
-    const whom = nodes === undefined ? 'nobody' : `none of ${nodes.join(', ')}`;
-    const text = `${whom} leads for ${forMs} ms`;
+    const whom = nodes === undefined ? 'no node' : `none of ${nodes.join(', ')}`;
+    const text = `${whom} is leader for ${forMs} ms`;
     const isMeant = (id: NodeId): boolean => nodes === undefined || nodes.includes(id);
     const leads = ({ id, role, status }: NodeState): boolean =>
       role === 'leader' && status === 'running' && isMeant(id);
@@ -101,7 +101,7 @@ export class ExpectNow {
     );
     if (seen === undefined) return notRecorded(text);
     const { found } = seen;
-    return { text, met: found === undefined, measured: found === undefined ? whom : `${found} led` };
+    return { text, met: found === undefined, measured: found === undefined ? whom : `${found} was leader` };
   }
 
   async #writes(writes: ExpectedWrites, forMs: number): Promise<MetExpectation> {
@@ -121,7 +121,7 @@ export class ExpectNow {
     const measured = members
       .map((node) => `${node.id} ${node.lastIndex}@${lastTerm(node) ?? '–'}`)
       .join(', ');
-    return { text: 'the logs of all who run are identical', met, measured };
+    return { text: 'all running members have identical logs', met, measured };
   }
 
   #members(nodes: readonly NodeState[]): readonly NodeState[] {
@@ -143,7 +143,7 @@ export class ExpectNow {
       withinMs,
     );
     const found = termsOf(this.#live.node(id)) || 'nothing';
-    return { text: `the log of ${id} holds entries of terms ${wanted || '–'}`, met, measured: found };
+    return { text: `the log of ${id} has entries with terms ${wanted || '–'}`, met, measured: found };
   }
 
   /** Waits for a new commit and acknowledgement, ignoring operations that were already in flight. */
@@ -167,7 +167,7 @@ export class ExpectNow {
   }
 
   async #noLeaderChange(forMs: number): Promise<MetExpectation> {
-    const text = `no change of leader for ${forMs} ms`;
+    const text = `no leader change for ${forMs} ms`;
     const { position } = sinceNow(this.#live);
     const begunNs = this.#cluster.nowNs;
     const seen = await this.#stretch(forMs, text);
@@ -188,8 +188,8 @@ export class ExpectNow {
       (saying === undefined || (node.error ?? '').toLowerCase().includes(saying.toLowerCase()));
     const met = await this.#comes(({ state }) => isSo(state.nodes.find((node) => node.id === id)), withinMs);
     const node = this.#live.node(id);
-    const text = `${id} is down${saying === undefined ? '' : `, saying "${saying}"`}`;
-    return { text, met, measured: `${node?.status ?? 'unknown'}: ${node?.error ?? 'it said nothing'}` };
+    const text = `${id} is down${saying === undefined ? '' : ` with the error "${saying}"`}`;
+    return { text, met, measured: `${node?.status ?? 'unknown'}: ${node?.error ?? 'no error message'}` };
   }
 
   async #configuration(
@@ -311,7 +311,7 @@ export class ExpectNow {
 
 /** Fails an expectation that could not be observed. An unknown result never counts as a pass. */
 function notRecorded(text: string): MetExpectation {
-  const measured = `nobody can say: the recording is more than ${BEHIND_MS_MAX / 1000} s behind the run`;
+  const measured = `unknown: the recording is more than ${BEHIND_MS_MAX / 1000} s behind the run`;
   return { text, met: false, measured };
 }
 

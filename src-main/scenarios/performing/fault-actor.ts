@@ -87,7 +87,7 @@ export class FaultActor {
     const which = chosen.map(({ id }) => id);
     if (which.length < (count ?? 1))
       throw new Refused(
-        `${node} holds ${which.length} such messages${skip === 0 ? '' : ` behind the ${skip} to skip`}, not ${count ?? 'any'}.`,
+        `Too few matching messages are held for ${node}: found ${which.length}${skip === 0 ? '' : ` after skipping ${skip}`}, need ${count ?? 'at least 1'}.`,
       );
     await this.#ask({ kind: 'release', node, which, how });
   }
@@ -121,7 +121,7 @@ export class FaultActor {
       case 'links': {
         await this.#settle(draft.on.flatMap(({ from, to }) => [from, to]));
         const links = chosenLinks(draft.on, this.#present, (target) => this.#cast.now(target));
-        if (links.length === 0) throw new Refused('There are no such links now.');
+        if (links.length === 0) throw new Refused('No links currently match this selector.');
         return [{ ...draft.fault, links } as Fault];
       }
       case 'partition':
@@ -134,7 +134,7 @@ export class FaultActor {
   async #partition(shape: PartitionShape): Promise<Fault> {
     const nodes = this.#present;
     const [said, links] = await this.#cuts(shape, nodes);
-    if (links.length === 0) throw new Refused('This partition parts nobody.');
+    if (links.length === 0) throw new Refused('This partition does not separate any nodes.');
     return { type: 'partition', links, shape: said };
   }
 

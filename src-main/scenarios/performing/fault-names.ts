@@ -22,7 +22,7 @@ export class FaultNames {
   /** Returns the active faults with this name. Throws {@link Refused} if the name was never assigned. */
   acting(name: string): readonly FaultId[] {
     const ids = this.#ids.get(name);
-    if (ids === undefined) throw new Refused(`No fault was given the name "${name}".`);
+    if (ids === undefined) throw new Refused(`No fault is named "${name}".`);
     return ids.filter((id) => this.#cluster.faults.some((fault) => fault.id === id));
   }
 
