@@ -41,7 +41,7 @@ export const OPTION_NAMES: readonly string[] = Object.entries(forms).flatMap(([n
 function fieldOf(form: OptionForm): z.ZodType {
   switch (form.kind) {
     case 'on-off':
-      return z.boolean('true or false');
+      return z.boolean('expected true or false');
     case 'choice':
       return z.enum(form.of, `${form.of.slice(0, -1).join(', ')} or ${form.of.at(-1) ?? ''}`);
     case 'number':
@@ -52,14 +52,20 @@ function fieldOf(form: OptionForm): z.ZodType {
       const bound = numberOf(form.of).optional();
       return z.strictObject(
         { min: bound, max: bound },
-        { error: ({ code }) => (code === 'invalid_type' ? `a mapping such as ${form.example}` : undefined) },
+        {
+          error: ({ code }) =>
+            code === 'invalid_type' ? `expected a mapping such as ${form.example}` : undefined,
+        },
       );
     }
     case 'by-phase': {
       const quorum = wholeOf(form.of).optional();
       return z.strictObject(
         { prepare: quorum, accept: quorum },
-        { error: ({ code }) => (code === 'invalid_type' ? `a mapping such as ${form.example}` : undefined) },
+        {
+          error: ({ code }) =>
+            code === 'invalid_type' ? `expected a mapping such as ${form.example}` : undefined,
+        },
       );
     }
     case 'by-node':

@@ -47,7 +47,7 @@ export const scenarioSchema = z
        * If false, the steps start as soon as all nodes are up and connected, so that a step can choose the
        * first leader.
        */
-      awaitLeader: z.boolean('true or false').default(true),
+      awaitLeader: z.boolean('expected true or false').default(true),
     }),
     /**
      * The engines that can run the scenario. The simulation does not support disk corruption or crash points.
