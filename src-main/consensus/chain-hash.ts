@@ -1,6 +1,7 @@
 /**
- * The chain hash of a log: each entry is hashed over the hash of everything before it, so that two logs with the same
- * hash at an index hold the same entries up to there. Good for finding differences, not against an adversary.
+ * The chain hash of a log. Each entry is hashed together with the hash of all earlier entries, so two logs
+ * with the same hash at an index are identical up to that index. It detects accidental differences and is not
+ * cryptographically secure.
  */
 import type { ChainHash, Entry } from './replica.ts';
 
@@ -8,17 +9,23 @@ import type { ChainHash, Entry } from './replica.ts';
 export const EMPTY_LOG_HASH: ChainHash = 0;
 
 const TWO_TO_32 = 0x1_0000_0000;
-/** Odd multipliers for the two 32-bit lanes; they differ so that the lanes do not collide together. */
+/**
+ * Odd multipliers for the two 32-bit halves of the hash. They differ so that the halves collide
+ * independently.
+ */
 const LOW_MULTIPLIER = 0x85ebca6b;
 const HIGH_MULTIPLIER = 0xc2b2ae35;
 
-/** The hash of a log whose last entry is `entry` and whose hash before it was `previous`: an integer below 2^53. */
+/**
+ * Returns the hash of a log after `entry` is appended, given the `previous` hash. The result is an integer
+ * below 2^53.
+ */
 export function chainHash(previous: ChainHash, entry: Omit<Entry, 'index'>): ChainHash {
   let low = (previous % TWO_TO_32) ^ 0x9e3779b9;
   let high = Math.floor(previous / TWO_TO_32) ^ 0x7f4a7c15;
   const id = entry.id ?? '';
   const data = entry.data;
-  // The lengths go in first, so that no two different entries spell the same sequence of characters.
+  // Hash the lengths first, so that two different entries never produce the same input sequence.
   const shape = (entry.kind === 'command' ? 1 : 2) + (entry.id === undefined ? 4 : 0);
   low = Math.imul(low ^ shape ^ (id.length << 3), LOW_MULTIPLIER);
   high = Math.imul(high ^ data.length, HIGH_MULTIPLIER);

@@ -1,13 +1,16 @@
 /**
- * Configurations and the arithmetic of changing them (§6; dissertation §4): which changes are sound, what they lead to,
- * and what a majority is while two configurations are in force.
+ * Cluster configurations and membership changes (Raft §6; dissertation §4): validates a change and computes
+ * the resulting configuration.
  */
 import { isJoint, membersOf } from './members.ts';
 import type { Configuration, MembershipChange, NodeId, StorageId } from './replica.ts';
 
 const NONE: readonly never[] = [];
 
-/** Knows nobody: that of a node that is to be told by the log or a snapshot who takes part. */
+/**
+ * A configuration with no members. A joining node starts with it and learns the membership from the log or a
+ * snapshot.
+ */
 export const EMPTY_CONFIGURATION: Configuration = {
   voters: NONE,
   outgoing: NONE,
@@ -24,7 +27,10 @@ export function votersOnly(
   return { ...EMPTY_CONFIGURATION, voters: [...voters].sort(), storage };
 }
 
-/** `n1 n2 n3`, `n1 n2 n3 → n2 n3 n4 + learner n5` while joint. */
+/**
+ * Formats a configuration, such as `n1 n2 n3`, or `n1 n2 n3 → n2 n3 n4 + learner n5` for a joint
+ * configuration.
+ */
 export function describeConfiguration({ voters, outgoing, learners, learnersNext }: Configuration): string {
   const half = voters.join(' ');
   const halves = outgoing.length === 0 ? half : `${outgoing.join(' ')} → ${half}`;
@@ -36,7 +42,7 @@ export function describeConfiguration({ voters, outgoing, learners, learnersNext
   return `${halves}${others}`;
 }
 
-/** What a change leads to, or in one sentence why it may not be made. */
+/** The result of a membership change: the new configuration, or the reason why the change was rejected. */
 export type Changed = { readonly configuration: Configuration } | { readonly refusal: string };
 
 export function isRefused(changed: Changed): changed is { readonly refusal: string } {
@@ -44,9 +50,11 @@ export function isRefused(changed: Changed): changed is { readonly refusal: stri
 }
 
 /**
- * The configuration to append for these changes.
+ * Applies membership changes and returns the configuration to append to the log, or the reason for rejecting
+ * them.
  *
- * @param transition `auto`: by one server where that is possible, else joint and left by itself (etcd's ConfChangeV2)
+ * @param transition `auto` uses a single-server change if possible, and otherwise a joint configuration that
+ *   the leader leaves automatically (as in etcd's ConfChangeV2).
  */
 export function changeConfiguration(
   from: Configuration,
@@ -78,7 +86,7 @@ export function changeConfiguration(
     configuration: {
       voters: target.voters,
       outgoing: from.voters,
-      // A voter that is to be a learner counts in the outgoing half until that is left.
+      // A demoted voter keeps its vote in the outgoing configuration until the joint phase ends.
       learners: target.learners.filter((node) => !demoted.includes(node)),
       learnersNext: demoted,
       autoLeave: transition !== 'joint-explicit',
@@ -87,7 +95,7 @@ export function changeConfiguration(
   };
 }
 
-/** The second step of a joint change. */
+/** Returns the configuration that ends the joint phase, which is the second step of a joint change. */
 export function leaveJoint(from: Configuration): Changed {
   if (!isJoint(from)) return { refusal: 'the configuration is not joint' };
   const { voters, learners, learnersNext, storage } = from;
@@ -128,7 +136,7 @@ function withChanges(from: Configuration, changes: readonly MembershipChange[]):
   return { ...target, storage: storageOf(target, storage) };
 }
 
-/** How many voters join or leave. */
+/** Returns the number of voters that are added or removed. */
 function countMoved(from: readonly NodeId[], to: readonly NodeId[]): number {
   const joined = to.filter((node) => !from.includes(node)).length;
   return joined + from.filter((node) => !to.includes(node)).length;
@@ -146,7 +154,10 @@ function storageOf(
   return kept;
 }
 
-/** Why this is no configuration, or an unsafe one; undefined if it is sound. Takes JSON text or what it parses to. */
+/**
+ * Returns why `given` is not a valid configuration, or undefined if it is valid. Accepts JSON text or a
+ * parsed value.
+ */
 export function flawOfConfiguration(given: unknown): string | undefined {
   let value = given;
   if (typeof given === 'string') {
@@ -176,7 +187,11 @@ export function flawOfConfiguration(given: unknown): string | undefined {
   return undefined;
 }
 
-/** @throws Error that says what is wrong with it */
+/**
+ * Parses and validates a configuration.
+ *
+ * @throws Error that describes the problem if the configuration is invalid.
+ */
 export function readConfiguration(given: unknown): Configuration {
   const flaw = flawOfConfiguration(given);
   if (flaw !== undefined) throw new Error(`Not a configuration: ${flaw}`);

@@ -1,4 +1,4 @@
-/** What a step of a replica has decided so far. */
+/** Collects the effects of a replica's current step. */
 import type {
   ChainHash,
   Effects,
@@ -41,8 +41,9 @@ export function noDecisions(): Decisions {
 const NONE: readonly never[] = [];
 
 /**
- * Takes out everything but rows, which are in `persist`. An empty list stays for the next step: most steps fill one or two, and new
- * ones would cost more than the rest of a step.
+ * Moves the collected effects into an {@link Effects} object. Rows are passed separately, in `persist`. Empty
+ * lists are reused for the next step: most steps fill only one or two, and allocating new ones would cost
+ * more than the rest of the step.
  */
 export function takeEffects(
   out: Decisions,
@@ -62,13 +63,13 @@ export function takeEffects(
   if (machine !== NONE) out.machine = [];
   if (replies !== NONE) out.replies = [];
   if (transitions !== NONE) out.transitions = [];
-  // Spelled out twice, because spreading costs more.
+  // The object literal is repeated because spreading is slower.
   return persist === undefined
     ? { send, sendAfterPersist, apply, applyHash, reads, machine, replies, transitions }
     : { persist, send, sendAfterPersist, apply, applyHash, reads, machine, replies, transitions };
 }
 
-/** Takes out the rows to be written and deleted. */
+/** Removes and returns the pending row writes and deletes. */
 export function takeRows(out: Decisions): Omit<Persist, 'id'> {
   const { deletes, puts } = out;
   out.deletes = [];
@@ -76,7 +77,7 @@ export function takeRows(out: Decisions): Omit<Persist, 'id'> {
   return { deletes, puts };
 }
 
-/** The list, unless it is empty and stays. */
+/** Returns the list, or the shared `NONE` if it is empty, so that the empty list can be reused. */
 function filled<T>(list: readonly T[]): readonly T[] {
   return list.length === 0 ? NONE : list;
 }

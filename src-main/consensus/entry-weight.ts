@@ -1,7 +1,7 @@
-/** What an entry weighs in a message beside its text. */
+/** The estimated size of an entry in a message, excluding its id and data. */
 const ENTRY_OVERHEAD = 32;
 
-/** In characters, near enough to bound what is under way. */
+/** Estimates an entry's size in characters. The estimate is accurate enough for flow control. */
 export function weightOf({ data, id }: { readonly data: string; readonly id?: string }): number {
   return ENTRY_OVERHEAD + data.length + (id?.length ?? 0);
 }

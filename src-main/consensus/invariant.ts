@@ -1,12 +1,15 @@
-/** What must always hold did not. The replica that throws it is broken and must not take another step. */
+/**
+ * Thrown when an invariant is violated. The replica that threw it is corrupt and must not take another step.
+ */
 export class InvariantBroken extends Error {
   override readonly name = 'InvariantBroken';
 }
 
 /**
- * Checks what must hold whatever the inputs were; stays on in production. `sentence` says what should have been true.
+ * Asserts a condition that must hold for all inputs. The check also runs in production. `sentence` states
+ * what should have been true.
  *
- * @throws InvariantBroken when `condition` is false
+ * @throws InvariantBroken if `condition` is false.
  */
 export function invariant(condition: boolean, sentence: string): asserts condition {
   if (!condition) throw new InvariantBroken(`Invariant broken: ${sentence}`);

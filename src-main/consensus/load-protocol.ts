@@ -1,4 +1,7 @@
-/** For a process that runs one protocol: it loads none of the others. Every module adds to the time until a node is up. */
+/**
+ * Loads protocols on demand, so that a node process imports only the one that it runs. Every extra module
+ * slows down node startup.
+ */
 import type { AnyProtocol, ProtocolId } from './protocols.ts';
 
 export const LOAD_PROTOCOL: Readonly<Record<ProtocolId, () => Promise<AnyProtocol>>> = {

@@ -1,40 +1,65 @@
-/** Timers and options of every protocol that keeps a log under a leader: the same names, meanings and defaults, so that a profile serves each of them. */
+/**
+ * Timers and options shared by all leader-based protocols. They have the same names, meanings and defaults
+ * everywhere, so one profile works for each protocol.
+ */
 import type { NumberForm, OptionForm, WholeForm } from './option-form.ts';
 import type { Timers } from './protocol-record.ts';
 import type { Milliseconds } from './replica.ts';
 
 export interface LogOptions extends Timers {
   /**
-   * A leader that has not heard from a quorum for `electionTimeoutMs.min` steps down, and whoever hears from a leader helps nobody else
-   * to become one (leader stickiness; Raft dissertation §6.2, §4.2.3).
+   * If true, a leader steps down when it has not heard from a quorum for `electionTimeoutMs.min`, and a node
+   * that has recently heard from a leader does not vote for another candidate (leader stickiness; Raft
+   * dissertation §6.2, §4.2.3).
    */
   readonly checkQuorum: boolean;
   /**
-   * How reads are answered unless they say otherwise: by an entry in the log, by ReadIndex (Raft dissertation §6.4), or from
-   * the leader's lease (§6.4.1), which needs `checkQuorum`.
+   * The default read mode: through a log entry, with ReadIndex (Raft dissertation §6.4), or under the
+   * leader's lease (§6.4.1). Lease reads require `checkQuorum`.
    */
   readonly reads: 'log' | 'read-index' | 'lease';
-  /** No clock runs faster or slower than real time by more than this share; bounds the lease. */
+  /**
+   * The maximum fraction by which any clock runs faster or slower than real time. A larger bound shortens the
+   * lease.
+   */
   readonly clockDriftBound: number;
 
   readonly maxEntriesPerMessage: number;
-  /** Characters of entries; one entry always fits. */
+  /** The maximum size of the entries in one message, in characters. A single entry is always allowed. */
   readonly maxBytesPerMessage: number;
-  /** Messages with entries that a follower may have unanswered; 1 means no pipelining (Raft dissertation §10.2.2). */
+  /**
+   * The maximum number of unacknowledged messages with entries per follower. 1 disables pipelining (Raft
+   * dissertation §10.2.2).
+   */
   readonly maxInflightMessages: number;
-  /** Characters of entries that a follower may have unanswered; one message always fits. */
+  /**
+   * The maximum size of unacknowledged entries per follower, in characters. A single message is always
+   * allowed.
+   */
   readonly maxInflightBytes: number;
-  /** Characters of entries that a leader may hold uncommitted before it refuses proposals; one always fits. */
+  /**
+   * The maximum size of a leader's uncommitted entries, in characters. Beyond it, the leader rejects
+   * proposals. A single entry is always allowed.
+   */
   readonly maxUncommittedBytes: number;
-  /** The leader replicates entries while it writes them to its own disk (Raft dissertation §10.2.1), not after. */
+  /**
+   * If true, the leader replicates entries in parallel with writing them to its own disk (Raft dissertation
+   * §10.2.1).
+   */
   readonly overlapPersistence: boolean;
 
-  /** Compact the log each time so many entries were applied since the last snapshot; 0: only when asked to. */
+  /**
+   * The number of applied entries between automatic snapshots. 0 means that snapshots are taken only on
+   * request.
+   */
   readonly snapshotEveryEntries: number;
-  /** Entries kept before a snapshot, for nodes that lag a little. */
+  /**
+   * The number of entries to keep before a snapshot, so that slightly lagging nodes can catch up from the
+   * log.
+   */
   readonly snapshotKeepEntries: number;
   readonly snapshotChunkBytes: number;
-  /** The state machine applies a retried operation once (Raft dissertation §6.3). */
+  /** If true, the state machine applies a retried operation only once (Raft dissertation §6.3). */
   readonly clientSessions: boolean;
 }
 
@@ -68,7 +93,7 @@ export function whole(what: string, min: number, max: number): WholeForm {
   return { kind: 'whole', what, min, max };
 }
 
-/** What people may say of each. */
+/** The allowed values of each option. */
 export const LOG_OPTION_FORMS = {
   electionTimeoutMs: { kind: 'range', of: ms(10), example: '{ min: 150, max: 300 }' },
   heartbeatMs: ms(1),
@@ -82,7 +107,7 @@ export const LOG_OPTION_FORMS = {
     becauseMax: 'a lease would be over almost at once',
   },
   maxEntriesPerMessage: whole('a number of entries', 1, 100_000),
-  // Characters of up to three bytes each must fit into one frame.
+  // A character takes up to three bytes, and the message must fit in one frame.
   maxBytesPerMessage: whole('a number of characters', 1_024, 2 * MEBIBYTE),
   maxInflightMessages: whole('a number of messages', 1, 100_000),
   maxInflightBytes: whole('a number of characters', 1_024, 1_024 * MEBIBYTE),
@@ -94,19 +119,26 @@ export const LOG_OPTION_FORMS = {
   clientSessions: ON_OFF,
 } as const satisfies Readonly<Record<keyof LogOptions, OptionForm>>;
 
-/** Options with defaults for all that concerns a leader, such as leases: a protocol without leaders says nothing of it. */
+/**
+ * Fills in defaults for the leader-related options, such as leases, which a leaderless protocol does not
+ * define.
+ */
 export function underLeader(options: Timers & Partial<LogOptions>): LogOptions {
   return { ...LOG_DEFAULTS, ...options };
 }
 
-/** Why these options make no sense or are unsafe together, beginning with the option's name; undefined if they are sound. */
+/**
+ * Returns why the options are invalid or unsafe in combination, or undefined if they are valid. The message
+ * starts with the option's name.
+ */
 export function flawOfLogOptions(options: LogOptions): string | undefined {
   return flawOfTimers(options) ?? flawOfReads(options) ?? flawOfLimits(options);
 }
 
 /**
- * Why these changes cannot be made while replicas run. What a lease rests on stays: a leader and those who promised it their patience
- * would go by different bounds until each has heard of the change (Raft dissertation §6.4.1).
+ * Returns why the options cannot be changed like this at runtime, or undefined if they can. Options that a
+ * lease depends on are fixed, because the leader and its followers would use different bounds until all of
+ * them had seen the change (Raft dissertation §6.4.1).
  */
 export function flawOfLogChanges(options: LogOptions, changed: LogOptions): string | undefined {
   const flaw = flawOfSessionChange(options, changed);
@@ -160,7 +192,9 @@ const LEAST = {
   snapshotKeepEntries: 0,
 } as const satisfies Partial<Record<keyof LogOptions, number>>;
 
-/** Looks at the limits that the protocol has. */
+/**
+ * Validates the size and count limits that are present in `options`. Returns the first error, or undefined.
+ */
 export function flawOfLimits(options: Partial<LogOptions>): string | undefined {
   for (const [name, least] of Object.entries(LEAST) as [keyof typeof LEAST, number][]) {
     const value = options[name];
@@ -171,8 +205,8 @@ export function flawOfLimits(options: Partial<LogOptions>): string | undefined {
 }
 
 /**
- * How long a lease lasts on the leader's clock, from the sending of the round that gave it: the shortest election timeout,
- * less what the clocks of leader and voter may drift apart.
+ * Returns the lease duration on the leader's clock, measured from when the confirming heartbeat round was
+ * sent. It is the minimum election timeout, reduced by the possible clock drift between leader and voter.
  */
 export function leaseMs({ electionTimeoutMs, clockDriftBound }: LogOptions): Milliseconds {
   return (electionTimeoutMs.min * (1 - clockDriftBound)) / (1 + clockDriftBound);
@@ -182,7 +216,7 @@ function isPositive(value: number): boolean {
   return value > 0 && Number.isFinite(value);
 }
 
-/** What is left out, or given as undefined, gives way to what lies below it. */
+/** Drops undefined properties, so that they do not override defaults when the object is spread. */
 export function withoutUndefined<Given extends object>(given: Given): Given {
   return Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined)) as Given;
 }

@@ -1,36 +1,42 @@
-/** Who takes part by a configuration, and which of them are enough. Windows and rules over traces count as replicas do. */
+/**
+ * Membership and quorum queries on a configuration. The UI and the trace checks use them too, so they count
+ * the same way as replicas.
+ */
 import type { Configuration, NodeId } from './replica.ts';
 
 export function isJoint({ outgoing }: Configuration): boolean {
   return outgoing.length > 0;
 }
 
-/** Has a vote, in either half of a joint configuration. */
+/** True if the node has a vote, in either half of a joint configuration. */
 export function isVoter({ voters, outgoing }: Configuration, node: NodeId): boolean {
   return voters.includes(node) || outgoing.includes(node);
 }
 
-/** Receives the log, with a vote or without. */
+/** True if the node is a voter or a learner. */
 export function isMember(configuration: Configuration, node: NodeId): boolean {
   return isVoter(configuration, node) || configuration.learners.includes(node);
 }
 
-/** Everybody with a vote, each once, sorted. */
+/** Returns all voters, sorted and without duplicates. */
 export function votersOf({ voters, outgoing }: Configuration): readonly NodeId[] {
   return outgoing.length === 0 ? voters : [...new Set([...voters, ...outgoing])].sort();
 }
 
-/** Everybody who receives the log, each once, sorted. */
+/** Returns all voters and learners, sorted and without duplicates. */
 export function membersOf({ voters, outgoing, learners }: Configuration): NodeId[] {
   return [...new Set([...voters, ...outgoing, ...learners])].sort();
 }
 
-/** Votes that make a majority of so many voters. */
+/** Returns the size of a majority for the given number of voters. */
 export function majorityOf(voters: number): number {
   return Math.floor(voters / 2) + 1;
 }
 
-/** Whether those who are `there` are a majority of the voters, of both halves while joint (Raft §6). Of nobody there is none. */
+/**
+ * True if the nodes selected by `there` form a majority of the voters. A joint configuration needs a majority
+ * of each half (Raft §6). An empty configuration has no quorum.
+ */
 export function isQuorum({ voters, outgoing }: Configuration, there: (node: NodeId) => boolean): boolean {
   return holdsMajority(voters, there) && (outgoing.length === 0 || holdsMajority(outgoing, there));
 }

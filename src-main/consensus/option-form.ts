@@ -1,7 +1,10 @@
-/** The values that an option may take, as plain data. Files, command lines and windows make their own checks and fields of it. */
+/**
+ * Describes the allowed values of an option as plain data. Scenario files, the CLI and the UI derive their
+ * validation and input fields from it.
+ */
 
 interface Bounds {
-  /** In words, such as "a number of entries". */
+  /** A description for error messages, such as "a number of entries". */
   readonly what: string;
   readonly min: number;
   readonly max: number;
@@ -9,9 +12,9 @@ interface Bounds {
 
 export interface NumberForm extends Bounds {
   readonly kind: 'number';
-  /** Behind the bounds, such as " ms". */
+  /** The suffix shown after the bounds, such as " ms". */
   readonly unit?: string;
-  /** Why it is no more than `max`. */
+  /** Explains why the value cannot exceed `max`. */
   readonly becauseMax?: string;
 }
 
@@ -24,9 +27,9 @@ export type OptionForm =
   | { readonly kind: 'choice'; readonly of: readonly [string, ...string[]] }
   | NumberForm
   | WholeForm
-  /** A record of `min` and `max`. */
+  /** An object with `min` and `max`. */
   | { readonly kind: 'range'; readonly of: NumberForm; readonly example: string }
-  /** A record with a field for each phase of Paxos: `prepare` and `accept`. */
+  /** An object with one field per Paxos phase: `prepare` and `accept`. */
   | { readonly kind: 'by-phase'; readonly of: WholeForm; readonly example: string }
-  /** A record with a field a node. */
+  /** An object with one field per node. */
   | { readonly kind: 'by-node'; readonly of: WholeForm; readonly example: string };

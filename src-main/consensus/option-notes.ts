@@ -1,9 +1,12 @@
-/** The purpose of each option, in words: the manual's tables of options are made of them. */
+/** A description of each option. The option tables in the manual are generated from these. */
 import type { EveryOption } from './protocols.ts';
 
 export interface OptionNote {
   readonly purpose: string;
-  /** A section of the Raft paper, of Ongaro's dissertation (diss.) or of another text, or the system that has it so. */
+  /**
+   * Where the option comes from: a section of the Raft paper, Ongaro's dissertation (diss.) or another paper,
+   * or a system that implements it.
+   */
   readonly source?: string;
 }
 

@@ -1,4 +1,4 @@
-/** A protocol as one record: all that the lab must know to run it. */
+/** The {@link Protocol} interface, which bundles everything that the lab needs to run a protocol. */
 import type {
   Configuration,
   LogIndex,
@@ -11,72 +11,88 @@ import type {
 import type { OptionForm } from './option-form.ts';
 import type { WatchedReplica } from './status.ts';
 
-/** Every protocol has these, and a profile says them. */
+/** The timers that every protocol has. A profile sets them. */
 export interface Timers {
   readonly electionTimeoutMs: { readonly min: Milliseconds; readonly max: Milliseconds };
   readonly heartbeatMs: Milliseconds;
 }
 
-/** New values for options of a running replica. Options that are left out stay as they are. */
+/** New option values for a running replica. Omitted options keep their values. */
 export type Changes<Options extends Timers> = Partial<Omit<Options, 'electionTimeoutMs'>> & {
   readonly electionTimeoutMs?: Partial<Timers['electionTimeoutMs']>;
 };
 
 export interface OptionRules<Options extends Timers> {
   readonly forms: Readonly<Record<keyof Options, OptionForm>>;
-  /** The protocol as its paper has it. */
+  /** The defaults, which follow the protocol's paper. */
   readonly defaults: Options;
-  /** Fills what is left out. @throws RangeError that names the option when one makes no sense, or two together are unsafe */
+  /**
+   * Fills in defaults for omitted options.
+   *
+   * @throws RangeError that names the option if a value is invalid or a combination is unsafe.
+   */
   resolve(given: Timers & Partial<Options>): Options;
-  /** Why these options make no sense or are unsafe together, among so many voters if that is known, beginning with the option's name; undefined if they are sound. */
+  /**
+   * Returns why the options are invalid or unsafe, or undefined if they are valid. The message starts with
+   * the option's name. Pass the number of `voters` if it is known.
+   */
   flaw(options: Options, voters?: number): string | undefined;
-  /** Why these changes cannot be made while replicas run, beginning with the option's name; undefined if they can. */
+  /**
+   * Returns why the changes cannot be made at runtime, or undefined if they can. The message starts with the
+   * option's name.
+   */
   flawOfChanges(options: Options, changes: Changes<Options>): string | undefined;
   /**
-   * Why a cluster cannot begin with options `after` on disks that one with `before` has written, beginning with the option's name; undefined if it can,
-   * or where any may follow any.
+   * Returns why a cluster cannot start with the options `after` on disks written with the options `before`,
+   * or undefined if it can. The message starts with the option's name. Absent if the protocol allows any such
+   * change.
    */
   flawOnDisks?(before: Options, after: Options, voters: number): string | undefined;
-  /** With so many healthy and connected voters of so many, whichever they are, the cluster decides. */
+  /** Returns how many healthy, connected voters guarantee progress, regardless of which voters they are. */
   votersNeeded(options: Options, voters: number): number;
 }
 
 export interface ReplicaConfig<Options, Bug> {
   readonly id: NodeId;
-  /** The members when the cluster began; `EMPTY_CONFIGURATION` for a node that joins later and is told by the log. */
+  /**
+   * The initial membership. A node that joins later gets `EMPTY_CONFIGURATION` and learns the membership from
+   * the log.
+   */
   readonly configuration: Configuration;
-  /** The id of the disk that the rows come from; without one it is taken for the right disk. */
+  /**
+   * The id of the disk that the rows come from. If it is absent, the disk is assumed to be the expected one.
+   */
   readonly storageId?: StorageId;
   readonly options: Options;
-  /** Everything that earlier incarnations persisted; empty at the first start. */
+  /** All rows that earlier incarnations persisted. Empty on the first start. */
   readonly rows: readonly Row[];
   /**
-   * The last entry that the state machine on this disk has applied; such entries are not handed out again. At least the
-   * index of the snapshot among the rows.
+   * The last entry that the state machine on this disk has applied. Entries up to it are not applied again.
+   * It must be at least the index of the snapshot in `rows`.
    */
   readonly applied: LogIndex;
-  /** Uniform in [0, 1). */
+  /** Returns a uniform random number in [0, 1). */
   readonly random: () => number;
   readonly now: Milliseconds;
-  /** A planted bug instead of one of the rules. */
+  /** A planted bug that replaces one of the protocol's rules. */
   readonly bug?: Bug;
 }
 
 export interface Protocol<Options extends Timers, Bug extends string> {
   /**
-   * A replica as it comes up.
+   * Creates a replica from its persisted state.
    *
-   * @throws RangeError when an option or the configuration makes no sense
-   * @throws Error that names the row when what was persisted is damaged
+   * @throws RangeError if an option or the configuration is invalid.
+   * @throws Error that names the row if the persisted state is corrupt.
    */
   create(config: ReplicaConfig<Options, Bug>): WatchedReplica;
   readonly options: OptionRules<Options>;
   readonly bugs: readonly Bug[];
-  /** What operators may ask of other protocols and not of this one, each with the reason. */
+  /** Operator commands that this protocol does not support, each with the reason. */
   readonly refuses?: Readonly<Partial<Record<OperatorInput['kind'], string>>>;
 }
 
-/** What a replica is to know of a planted bug: only those of its protocol's rules concern it. */
+/** Returns `bug` if it is one of this protocol's planted bugs, and otherwise undefined. */
 export function bugOfProtocol<Bug extends string>(
   { bugs }: { readonly bugs: readonly Bug[] },
   bug: string | null | undefined,
@@ -84,7 +100,10 @@ export function bugOfProtocol<Bug extends string>(
   return bugs.find((known) => known === bug);
 }
 
-/** The options with the changes laid over them, records field by field. Whether they make sense, `flawOfChanges` says. */
+/**
+ * Merges the changes into the options. Nested objects are merged field by field. Use `flawOfChanges` to
+ * validate the changes.
+ */
 export function changedOptions<Options extends Timers>(options: Options, changes: Changes<Options>): Options {
   const changed = { ...options } as unknown as Record<string, unknown>;
   for (const [name, value] of Object.entries(changes)) {

@@ -1,6 +1,6 @@
 /**
- * The protocols that the lab runs. How their traces are read stands in `trace/model/protocols.ts`; rules, death points and facts on disk stay
- * in their layers, each as a record by {@link ProtocolId}.
+ * The registry of protocols. `trace/model/protocols.ts` defines how their traces are interpreted. Checks,
+ * crash points and disk audits stay in their own layers, each in a record keyed by {@link ProtocolId}.
  */
 import type { Changes, Protocol } from './protocol-record.ts';
 import type { BasicPaxosOptions } from './basic-paxos/options.ts';
@@ -13,16 +13,16 @@ import type { RaftOptions } from './raft/options.ts';
 import type { RaftBug } from './raft/planted-bugs.ts';
 import { RAFT } from './raft/record.ts';
 
-/** A new protocol begins here: the compiler then names every record that lacks it. */
+/** Add a new protocol here first. The compiler then reports every record that lacks it. */
 export interface Protocols {
   readonly raft: { readonly options: RaftOptions; readonly bug: RaftBug };
   readonly paxos: { readonly options: PaxosOptions; readonly bug: PaxosBug };
   readonly 'basic-paxos': { readonly options: BasicPaxosOptions; readonly bug: BasicPaxosBug };
 }
 export type ProtocolId = keyof Protocols;
-/** Timers and options of whichever protocol runs. */
+/** The timers and options of any one protocol. */
 export type ProtocolOptions = Protocols[ProtocolId]['options'];
-/** What may be said of any protocol's options: one name means the same in each. */
+/** The options of all protocols combined. An option name means the same in every protocol. */
 export type EveryOption = Intersection<ProtocolOptions>;
 export type ProtocolBug = Protocols[ProtocolId]['bug'];
 export type OptionChanges = Changes<EveryOption>;
@@ -46,13 +46,21 @@ export function isProtocol(name: string): name is ProtocolId {
   return Object.hasOwn(PROTOCOLS, name);
 }
 
-/** @throws Error for a name that is none */
+/**
+ * Returns `name` as a protocol id.
+ *
+ * @throws Error if there is no such protocol.
+ */
 export function protocolIdOf(name: string): ProtocolId {
   if (isProtocol(name)) return name;
   throw new Error(`There is no protocol "${name}"; there is ${Object.keys(PROTOCOLS).join(', ')}.`);
 }
 
-/** @throws Error for a name that is none */
+/**
+ * Looks up a protocol by name.
+ *
+ * @throws Error if there is no such protocol.
+ */
 export function protocolNamed(name: string): AnyProtocol {
   return PROTOCOLS[protocolIdOf(name)];
 }

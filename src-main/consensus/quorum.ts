@@ -1,10 +1,16 @@
-/** What a quorum is: a majority of the voters, and while the configuration is joint a majority of each half (§6). */
+/**
+ * Quorum arithmetic. A quorum is a majority of the voters, or a majority of each half of a joint
+ * configuration (Raft §6).
+ */
 import { majorityOf } from './members.ts';
 import type { Configuration, LogIndex, NodeId } from './replica.ts';
 
 export type VoteResult = 'won' | 'lost' | 'pending';
 
-/** How a vote stands; `votes` holds true for a grant and false for a refusal. */
+/**
+ * Returns whether an election is won, lost or pending. `votes` maps each voter to true if it granted its vote
+ * and false if it rejected the request.
+ */
 export function countVotes(configuration: Configuration, votes: ReadonlyMap<NodeId, boolean>): VoteResult {
   const incoming = countHalf(configuration.voters, votes);
   if (configuration.outgoing.length === 0) return incoming;
@@ -21,7 +27,10 @@ function countHalf(voters: readonly NodeId[], votes: ReadonlyMap<NodeId, boolean
   return voters.length - refused < needed ? 'lost' : 'pending';
 }
 
-/** How many votes there are of how many needed, in the half that lacks most. */
+/**
+ * Returns the votes received and needed. For a joint configuration, it reports the half that is further from
+ * a majority.
+ */
 export function scarcestVotes(
   { voters, outgoing }: Configuration,
   votes: ReadonlyMap<NodeId, boolean>,
@@ -39,8 +48,9 @@ function countGranted(voters: readonly NodeId[], votes: ReadonlyMap<NodeId, bool
 }
 
 /**
- * The highest value that a quorum has reached: for match indexes what may commit, for times since when a quorum is heard.
- * `value` gives each voter's.
+ * Returns the highest value that a quorum has reached, where `value` gives each voter's value. For match
+ * indexes, this is the highest index that may commit. For contact times, it is the last time that a quorum
+ * was heard from.
  */
 export function quorumValue(configuration: Configuration, value: (voter: NodeId) => number): number {
   const incoming = halfValue(configuration.voters, value);
@@ -48,14 +58,14 @@ export function quorumValue(configuration: Configuration, value: (voter: NodeId)
   return Math.min(incoming, halfValue(configuration.outgoing, value));
 }
 
-/** Reused, because this runs for each acknowledgement. */
+/** This array is reused because the function runs on every acknowledgement. */
 const scratch: LogIndex[] = [];
 
 function halfValue(voters: readonly NodeId[], value: (voter: NodeId) => number): number {
   const count = voters.length;
   if (count === 0) return 0;
   for (let at = 0; at < count; at++) {
-    // Insertion from the highest down: there are few voters.
+    // Insertion sort in descending order is enough, because there are few voters.
     const next = value(voters[at]!);
     let place = at;
     while (place > 0 && scratch[place - 1]! < next) {

@@ -1,36 +1,43 @@
 /**
- * The contract between a consensus protocol and whatever hosts it (a node process or the simulation).
+ * The contract between a consensus protocol and its host, which is a node process or the simulation.
  *
- * A replica is a pure state machine: it is created from its persisted rows and fed one input at a time; whatever
- * the host must do comes back as data. Time and randomness come in from outside. Nothing here speaks of one protocol.
+ * A replica is a pure state machine. It is created from its persisted rows and receives one input at a time.
+ * Everything that the host must do is returned as data, and time and randomness are passed in. The contract
+ * is the same for all protocols.
  */
 import type { ComparedLogs, ReasonCode } from './reasons.ts';
 
 export type NodeId = string;
-/** Milliseconds on the node's own clock; fractional; never decreases between two steps. */
+/** Fractional milliseconds on the node's own clock, which never goes backwards between two steps. */
 export type Milliseconds = number;
-/** Raft's term, Paxos' ballot. */
+/** A Raft term or a Paxos ballot. */
 export type Term = number;
-/** 1-based position in the replicated log; 0 is "before the first entry". */
+/** A 1-based position in the replicated log. 0 means "before the first entry". */
 export type LogIndex = number;
-/** Names a client's operation across the whole run: `client/number`, for instance `c3/17`. */
+/** Identifies a client operation within a run, in the form `client/number`, such as `c3/17`. */
 export type OperationId = string;
 export type PersistId = number;
 export type ReadId = string;
-/** Chain hash of a log prefix: an integer below 2^53. Equal hashes mean equal prefixes. */
+/** The chain hash of a log prefix, an integer below 2^53. Equal hashes mean equal prefixes. */
 export type ChainHash = number;
 
-/** One slot of the replicated log. `data` is opaque to the protocol (the state machine's command as text) but for a configuration, which is JSON of `Configuration`. */
+/**
+ * One entry of the replicated log. For a command, `data` is text that is opaque to the protocol. For a
+ * configuration entry, it is a `Configuration` as JSON.
+ */
 export interface Entry {
   readonly index: LogIndex;
   readonly term: Term;
   readonly kind: 'command' | 'no-op' | 'configuration';
   readonly data: string;
-  /** The operation that proposed it; absent for the protocol's own entries. Replicated with the entry. */
+  /**
+   * The client operation that proposed the entry, replicated with it. Absent for entries that the protocol
+   * creates.
+   */
   readonly id?: OperationId;
 }
 
-/** A protocol message. `term` and `type` stand outside the body because every trace and every filter needs them. */
+/** A protocol message. `term` and `type` are outside the body because every trace and filter needs them. */
 export interface Message {
   readonly type: string;
   readonly from: NodeId;
@@ -39,7 +46,10 @@ export interface Message {
   readonly body: object;
 }
 
-/** A durable record. `space` names a kind of row (`log`, `meta`), `key` is its integer key within that space. */
+/**
+ * A durable record. `space` is the kind of row, such as `log` or `meta`, and `key` is its integer key within
+ * that space.
+ */
 export interface Row {
   readonly space: string;
   readonly key: number;
@@ -47,7 +57,7 @@ export interface Row {
   readonly value: unknown;
 }
 
-/** Rows of one space with `from <= key <= to`. */
+/** The rows of one space with `from <= key <= to`. */
 export interface RowRange {
   readonly space: string;
   readonly from: number;
@@ -59,36 +69,38 @@ export interface Proposal {
   readonly data: string;
 }
 
-/** Names one disk for good; a disk that is replaced or wiped gets another. */
+/** Permanently identifies a disk. A disk that is replaced or wiped gets a new id. */
 export type StorageId = string;
 
 /**
- * The members. While `outgoing` is not empty the configuration is joint: whatever is decided needs a majority of
- * `voters` and one of `outgoing` (Raft §6; dissertation §4.3).
+ * The cluster membership. If `outgoing` is not empty, the configuration is joint, and every decision needs a
+ * majority of both `voters` and `outgoing` (Raft §6; dissertation §4.3).
  */
 export interface Configuration {
   readonly voters: readonly NodeId[];
-  /** The voters of the configuration that is being left; empty unless joint. */
+  /** The voters of the old configuration. Empty unless the configuration is joint. */
   readonly outgoing: readonly NodeId[];
-  /** Receive the log and count nowhere. */
+  /** Members that receive the log but do not count towards any quorum. */
   readonly learners: readonly NodeId[];
-  /** Voters of `outgoing` that become learners when the joint configuration is left. */
+  /** Voters in `outgoing` that become learners when the joint phase ends. */
   readonly learnersNext: readonly NodeId[];
-  /** The leader proposes to leave the joint configuration by itself once it is committed. */
+  /** If true, the leader automatically leaves the joint configuration once it is committed. */
   readonly autoLeave: boolean;
-  /** The disk by which each member is known. A member without an entry is taken on any disk. */
+  /** The expected disk of each member. A member that is not listed may use any disk. */
   readonly storage: Readonly<Record<NodeId, StorageId>>;
 }
 
-/** One change of membership. Adding a voter as a learner demotes it, adding a learner as a voter promotes it. */
+/**
+ * One membership change. Adding a voter as a learner demotes it, and adding a learner as a voter promotes it.
+ */
 export type MembershipChange =
   | { readonly kind: 'add-voter'; readonly node: NodeId; readonly storage?: StorageId }
   | { readonly kind: 'add-learner'; readonly node: NodeId; readonly storage?: StorageId }
   | { readonly kind: 'remove'; readonly node: NodeId };
 
 /**
- * How a read is made linearizable without an entry of its own: by a round of heartbeats that confirms the leader
- * (ReadIndex, dissertation §6.4), or by the lease that earlier rounds gave (§6.4.1).
+ * How a read is made linearizable without a log entry: with a heartbeat round that confirms the leader
+ * (ReadIndex, dissertation §6.4), or with the lease gained from earlier rounds (§6.4.1).
  */
 export type ReadMode = 'read-index' | 'lease';
 
@@ -97,31 +109,37 @@ export interface ReadRequest {
   readonly mode: ReadMode;
 }
 
-/** Entries up to `index` as the state they lead to. */
+/** The metadata of a snapshot that covers all entries up to `index`. */
 export interface SnapshotMark {
   readonly index: LogIndex;
   readonly term: Term;
-  /** Chain hash of the log at `index`. */
+  /** The chain hash of the log at `index`. */
   readonly hash: ChainHash;
   readonly configuration: Configuration;
 }
 
-/** What the replica asks of the state machine, obeyed in order; each is answered by the input `machine`. */
+/**
+ * A request from the replica to the state machine. Requests are executed in order, and each is answered with
+ * a `machine` input.
+ */
 export type MachineRequest =
-  /** Make a durable image of the state as it stands, which is that of `index`. */
+  /** Saves a durable image of the current state, which corresponds to `index`. */
   | { readonly kind: 'save-snapshot'; readonly index: LogIndex }
-  /** Read at most `bytesMax` bytes of the image of `index`. */
+  /** Reads at most `bytesMax` bytes of the snapshot image at `index`. */
   | {
       readonly kind: 'read-chunk';
       readonly index: LogIndex;
       readonly offset: number;
       readonly bytesMax: number;
-      /** For whom; comes back with the answer. */
+      /** The node that the chunk is for. It is echoed in the response. */
       readonly peer: NodeId;
     }
-  /** Store an image from another node durably; the state stays as it is. */
+  /** Durably stores a snapshot image received from another node, without changing the current state. */
   | { readonly kind: 'keep-snapshot'; readonly index: LogIndex; readonly parts: readonly Uint8Array[] }
-  /** Replace the state by the image of `index`, after every persist asked for so far and before any later entry. */
+  /**
+   * Replaces the state with the image at `index`. This runs after all writes requested so far and before any
+   * later entry is applied.
+   */
   | { readonly kind: 'restore-snapshot'; readonly index: LogIndex };
 
 export type MachineAnswer =
@@ -132,59 +150,64 @@ export type MachineAnswer =
       readonly offset: number;
       readonly peer: NodeId;
       readonly data: Uint8Array;
-      /** Bytes of the whole image. */
+      /** The size of the whole image in bytes. */
       readonly total: number;
     }
-  /** That image is not there any more. */
+  /** The requested image no longer exists. */
   | { readonly kind: 'chunk-gone'; readonly index: LogIndex; readonly peer: NodeId }
   | { readonly kind: 'snapshot-kept'; readonly index: LogIndex }
-  /** The image is damaged or of another format: it was not kept. */
+  /** The image was not stored because it is corrupt or has an unknown format. */
   | { readonly kind: 'snapshot-refused'; readonly index: LogIndex; readonly reason: string }
   | { readonly kind: 'snapshot-restored'; readonly index: LogIndex };
 
 export type Input =
   | { readonly kind: 'timeout' }
   | { readonly kind: 'receive'; readonly message: Message }
-  /** Everything that clients proposed since the last turn, in order of arrival. */
+  /** All client proposals since the last turn, in order of arrival. */
   | { readonly kind: 'propose'; readonly proposals: readonly Proposal[] }
-  /** Reads that clients asked for since the last turn and that want no entry of their own. */
+  /** All client reads since the last turn that do not go through the log. */
   | { readonly kind: 'read'; readonly reads: readonly ReadRequest[] }
   | { readonly kind: 'persisted'; readonly id: PersistId }
-  /** The host has run the state machine up to and including `index`. */
+  /** The host has applied all entries up to and including `index`. */
   | { readonly kind: 'applied'; readonly index: LogIndex }
   | { readonly kind: 'machine'; readonly answer: MachineAnswer }
   | { readonly kind: 'operator'; readonly command: OperatorInput };
 
-/** What somebody may ask of a replica by hand. A refusal is said in the transition `refuse`, with the command's kind as `what`. */
+/**
+ * A command from an operator. A rejection is reported in a `refuse` transition, with the command's kind as
+ * `what`.
+ */
 export type OperatorInput =
-  /** Time out now. */
+  /** Starts an election immediately. */
   | { readonly kind: 'campaign' }
   | { readonly kind: 'transfer-leadership'; readonly to: NodeId }
   | {
       readonly kind: 'change-membership';
       readonly changes: readonly MembershipChange[];
       /**
-       * auto: by one server where that is possible, else joint and left by itself; simple: by one server or not at all;
-       * joint: joint, left by itself; joint-explicit: joint until `leave-joint`.
+       * - `auto`: a single-server change if possible, otherwise the same as `joint`.
+       * - `simple`: a single-server change only.
+       * - `joint`: a joint configuration that the leader leaves automatically.
+       * - `joint-explicit`: a joint configuration that lasts until `leave-joint`.
        */
       readonly transition: 'auto' | 'simple' | 'joint' | 'joint-explicit';
     }
   | { readonly kind: 'leave-joint' }
-  /** Save a snapshot and compact the log. */
+  /** Saves a snapshot and compacts the log. */
   | { readonly kind: 'snapshot' }
-  /** A follower forgets who leads, so that it may vote for another at once. */
+  /** Makes a follower forget its leader, so that it can vote for another candidate immediately. */
   | { readonly kind: 'forget-leader' }
-  /** Goes by other options of its protocol from now on; what is left out stays. */
+  /** Changes protocol options at runtime. Omitted options keep their values. */
   | { readonly kind: 'set-options'; readonly options: object };
 
 export interface Persist {
   readonly id: PersistId;
-  /** Deletes are carried out before puts. */
+  /** Deletes are executed before puts. */
   readonly deletes: readonly RowRange[];
   readonly puts: readonly Row[];
 }
 
-/** The replica's answer to a proposal or read that did not, or may not, come to its end here. */
+/** The replica's reply to a proposal or read that did not, or might not, complete on this node. */
 export type Reply =
   | {
       readonly kind: 'redirect';
@@ -193,48 +216,66 @@ export type Reply =
       readonly reason: string;
       readonly reasonCode?: ReasonCode;
     }
-  /** Certainly not taken, and not because another node leads: try again later. */
+  /**
+   * The request was definitely not accepted, for a reason other than leadership. The client should retry
+   * later.
+   */
   | { readonly kind: 'refused'; readonly id: OperationId; readonly reason: string }
-  /** Appended here, but leadership was lost before it committed: it may still commit or vanish. */
+  /**
+   * The entry was appended, but the node lost leadership before it committed. It may still commit or be
+   * discarded.
+   */
   | { readonly kind: 'uncertain'; readonly id: OperationId; readonly reason: string };
 
 export interface Effects {
-  /** Atomic and durable, in id order; answered by the input `persisted`. */
+  /**
+   * An atomic, durable write. The host executes writes in id order and confirms each with a `persisted`
+   * input.
+   */
   readonly persist?: Persist;
-  /** May leave before the write is durable. */
+  /** Messages that may be sent before the write is durable. */
   readonly send: readonly Message[];
-  /** Wait for ALL outstanding persists, even if this step has none. */
+  /** Messages that must wait for ALL outstanding writes, even if this step requests none. */
   readonly sendAfterPersist: readonly Message[];
-  /** Newly committed entries that are durable here, in index order, each handed out once an incarnation. */
+  /**
+   * Newly committed entries that are durable on this node, in index order. Each is returned once per
+   * incarnation.
+   */
   readonly apply: readonly Entry[];
-  /** Chain hash of the log at the last entry of `apply`; 0 when there is none. */
+  /** The chain hash of the log at the last entry of `apply`, or 0 if `apply` is empty. */
   readonly applyHash: ChainHash;
   /** Reads that may be served from the state machine once it has applied `atIndex`. */
   readonly reads: readonly { readonly id: ReadId; readonly atIndex: LogIndex }[];
   readonly machine: readonly MachineRequest[];
   readonly replies: readonly Reply[];
-  /** What changed and why, in order, for the trace. */
+  /** The state changes and their reasons, in order, for the trace. */
   readonly transitions: readonly Transition[];
 }
 
 export interface Replica {
-  /** When the host must feed a timeout; undefined while none is armed. */
+  /** When the host must deliver a `timeout` input. Undefined if no timer is armed. */
   readonly deadline: Milliseconds | undefined;
-  /** What it is for, where the transition `timer` does not say each time. */
+  /** The name of the armed timer, for protocols that do not report every timer in a `timer` transition. */
   readonly timer?: string;
   step(input: Input, now: Milliseconds): Effects;
 }
 
-/** A pre-candidate asks whether it could win before it enters a new term; a learner has no vote; a proposer is one where nobody leads. */
+/**
+ * A replica's role. A pre-candidate checks that it could win before it enters a new term. A learner has no
+ * vote. In basic Paxos, which has no leader, every voter is a proposer.
+ */
 export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader' | 'learner' | 'proposer';
 
 /**
- * How a leader sends to a follower: probe, one message at a time, until the end of the common log is found; replicate,
- * many messages ahead; snapshot, because the entries that it lacks are compacted.
+ * How a leader replicates to a follower:
+ *
+ * - `probe`: one message at a time, until it finds the last entry that both logs share.
+ * - `replicate`: many messages in flight.
+ * - `snapshot`: with a snapshot, because the entries that the follower needs were compacted.
  */
 export type ProgressState = 'probe' | 'replicate' | 'snapshot';
 
-/** What changed inside a replica and why. Every refusal and role change says its reason (`log 7@3 behind 9@3`). */
+/** A state change inside a replica. Every rejection and role change includes a human-readable reason. */
 export type Transition =
   | {
       readonly kind: 'role';
@@ -250,13 +291,17 @@ export type Transition =
       readonly term: Term;
       readonly candidate: NodeId;
       readonly reason: string;
-      /** The only one that the promise is about; absent: it is about the whole log. */
+      /** The slot that the promise applies to. If absent, the promise covers the whole log. */
       readonly slot?: LogIndex;
     }
   /**
-   * A ballot for one slot, told by who proposes in it (Paxos Made Simple §2.2). begun: promises are asked for; proposed: a quorum has given them, and
-   * `reason` says why it is this value; chosen: a quorum has accepted it; outbid: somebody has promised the ballot `by`, and the next one of its
-   * own begins after `pauseMs`; ended: it is wanted no more.
+   * The progress of a single-slot ballot, as reported by its proposer (Paxos Made Simple §2.2).
+   *
+   * - `begun`: the proposer has requested promises.
+   * - `proposed`: a quorum has promised, and `reason` explains the choice of value.
+   * - `chosen`: a quorum has accepted the value.
+   * - `outbid`: the higher ballot `by` preempted it, and the proposer retries after `pauseMs`.
+   * - `ended`: the ballot is no longer needed.
    */
   | {
       readonly kind: 'ballot';
@@ -270,8 +315,8 @@ export type Transition =
     }
   | { readonly kind: 'leader'; readonly term: Term; readonly leader: NodeId | null }
   /**
-   * A candidate, or a pre-candidate for the term it would enter, counted a vote. While the configuration is joint, `votes` and
-   * `needed` are those of the half that lacks most.
+   * A candidate counted a vote. For a pre-candidate, `term` is the term that it would enter. In a joint
+   * configuration, `votes` and `needed` refer to the half that is further from a majority.
    */
   | {
       readonly kind: 'tally';
@@ -282,19 +327,19 @@ export type Transition =
       readonly votes: number;
       readonly needed: number;
     }
-  /** Entries `first..last` of one term were appended; `hash` is the chain hash at `last`. */
+  /** Entries `first..last`, all from one term, were appended. `hash` is the chain hash at `last`. */
   | {
       readonly kind: 'append';
       readonly first: LogIndex;
       readonly last: LogIndex;
       readonly term: Term;
       readonly hash: ChainHash;
-      /** Only at the node that created the entries, one a position: its operation and its command's text. */
+      /** The operation id and command text of each entry. Set only on the node that created the entries. */
       readonly entries?: readonly { readonly id?: OperationId; readonly data: string }[];
     }
   /**
-   * The values of slots `first..last`, first proposed in ballot `term`, were accepted in `ballot`, wherever in the log they stand (Paxos
-   * Made Simple §2.2).
+   * The values of slots `first..last`, first proposed in ballot `term`, were accepted in `ballot`. The slots
+   * can be anywhere in the log (Paxos Made Simple §2.2).
    */
   | {
       readonly kind: 'accept';
@@ -302,12 +347,15 @@ export type Transition =
       readonly last: LogIndex;
       readonly term: Term;
       readonly ballot: Term;
-      /** Only at the node that proposed the values first, one a slot: its operation and its command's text. */
+      /**
+       * The operation id and command text of each slot. Set only on the node that first proposed the values.
+       */
       readonly entries?: readonly { readonly id?: OperationId; readonly data: string }[];
     }
   /**
-   * The values of slots `first..last`, first proposed in ballot `term` and held here from `ballot`, are known to be chosen: taught by
-   * `peer`, or learned behind a slot that is not yet known to be (Paxos Made Simple §2.3). It is no acceptance.
+   * The node learned that the values of slots `first..last` are chosen, either through catch-up from `peer`
+   * or while an earlier slot is still undecided (Paxos Made Simple §2.3). The values were first proposed in
+   * ballot `term` and are stored with `ballot`. This does not count as an acceptance.
    */
   | {
       readonly kind: 'choose';
@@ -319,21 +367,29 @@ export type Transition =
     }
   /** Entries `first..last` were removed because they conflict with the leader's. */
   | { readonly kind: 'truncate'; readonly first: LogIndex; readonly last: LogIndex; readonly reason: string }
-  /** The commit index rose; `hash` is the chain hash at `to`. */
+  /** The commit index advanced. `hash` is the chain hash at `to`. */
   | { readonly kind: 'commit'; readonly from: LogIndex; readonly to: LogIndex; readonly hash: ChainHash }
-  /** What a leader knows of a follower: said of everyone when it becomes leader, then when an answer changed it. */
+  /**
+   * A leader's view of one follower. It is reported for every follower after an election, and again whenever
+   * a reply changes it.
+   */
   | {
       readonly kind: 'progress';
       readonly peer: NodeId;
       readonly match: LogIndex;
       readonly next: LogIndex;
       readonly state: ProgressState;
-      /** Messages with entries under way. */
+      /** The number of messages with entries that are in flight. */
       readonly inFlight: number;
     }
   /**
-   * adopted: appended, and in force from now on (Raft §6); committed; rolled-back: the entry that brought it was removed and
-   * this one is in force again; restored: found on disk or in a snapshot. `index` is the entry that holds it, 0 for the first.
+   * A configuration changed its stage. `index` is the entry that holds it, or 0 for the initial
+   * configuration.
+   *
+   * - `adopted`: it was appended and is active from now on (Raft §6).
+   * - `committed`: its entry was committed.
+   * - `rolled-back`: a later configuration entry was removed, so this one is active again.
+   * - `restored`: it was read from disk or from a snapshot.
    */
   | {
       readonly kind: 'configuration';
@@ -341,11 +397,15 @@ export type Transition =
       readonly index: LogIndex;
       readonly configuration: Configuration;
     }
-  /** A leader gained or lost its lease; `forMs` is how long it lasts on its own clock unless it is renewed. */
+  /**
+   * A leader gained or lost its lease. `forMs` is the remaining duration on the leader's clock, unless the
+   * lease is renewed.
+   */
   | { readonly kind: 'lease'; readonly held: boolean; readonly forMs: Milliseconds; readonly reason: string }
   /**
-   * asked: reads wait for the heartbeat `round`, 0 when they need none; confirmed: they may be served at `atIndex`.
-   * Refusals are said by `refuse` and by a reply.
+   * The progress of reads. `asked` means that they wait for heartbeat `round` (0 if they need none), and
+   * `confirmed` means that they may be served at `atIndex`. Rejected reads are reported with a `refuse`
+   * transition and a reply.
    */
   | {
       readonly kind: 'reads';
@@ -362,39 +422,51 @@ export type Transition =
       readonly reason: string;
     }
   /**
-   * saved: this replica's own; sending and sent: to `peer`; receiving: from `peer`, `bytes` of `total` so far;
-   * installed: its own log now begins behind it; abandoned: with the reason.
+   * The progress of a snapshot.
+   *
+   * - `saved`: this replica saved its own snapshot.
+   * - `sending`, `sent`: the transfer to `peer` started or completed.
+   * - `receiving`: `bytes` of `total` have arrived from `peer`.
+   * - `installed`: the local log now starts after the snapshot.
+   * - `abandoned`: the transfer was cancelled for `reason`.
    */
   | {
       readonly kind: 'snapshot';
       readonly stage: 'saved' | 'sending' | 'sent' | 'receiving' | 'installed' | 'abandoned';
       readonly index: LogIndex;
       readonly term: Term;
-      /** Chain hash of the log at `index`. */
+      /** The chain hash of the log at `index`. */
       readonly hash: ChainHash;
       readonly peer?: NodeId;
       readonly bytes?: number;
       readonly total?: number;
       readonly reason?: string;
-      /** What stands behind an installed one stays: acceptances are never forgotten (Paxos). */
+      /**
+       * Slots after the installed snapshot are kept, because a Paxos acceptor must never forget an
+       * acceptance.
+       */
       readonly keepsBehind?: true;
     }
-  /** Entries up to `to`, of `term` there, were removed from the log: a snapshot holds what they led to. */
+  /** Entries up to `to`, whose term is `term`, were removed from the log because a snapshot covers them. */
   | { readonly kind: 'compact'; readonly to: LogIndex; readonly term: Term }
   /**
-   * A timer was armed: for elections by starting one, granting a vote, or losing another role; for heartbeats by
-   * becoming leader. Not said when a leader's message only puts an election off, nor for each heartbeat, nor for the
-   * first timer of an incarnation: `deadline` is always true.
+   * A timer was armed. The election timer is reported when the node starts an election, grants a vote or
+   * returns to follower, and the heartbeat timer when it becomes leader. Resets caused by a leader's message,
+   * individual heartbeats and the first timer of an incarnation are not reported, but the replica's
+   * `deadline` is always accurate.
    */
   | {
       readonly kind: 'timer';
-      /** The protocol's name for it: `election`, `heartbeat`. */
+      /** The protocol's name for the timer, such as `election` or `heartbeat`. */
       readonly timer: string;
       readonly deadline: Milliseconds;
-      /** The timeout drawn, in ms. */
+      /** The chosen timeout in milliseconds. */
       readonly timeoutMs: Milliseconds;
     }
-  /** A message or proposal was refused. `peer` sent the message, or answered with a refusal; for a proposal, the replica itself. */
+  /**
+   * A message or proposal was rejected. `peer` is the node that sent the message or the rejection. For a
+   * proposal, it is the replica itself.
+   */
   | {
       readonly kind: 'refuse';
       readonly what: string;

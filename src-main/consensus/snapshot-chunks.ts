@@ -1,15 +1,15 @@
-/** A snapshot on its way from node to node, chunk by chunk: the next one is sent where the receiver says. */
+/** Chunked snapshot transfer between nodes. The receiver tells the sender which offset to send next. */
 import type { LogIndex, MachineRequest, Milliseconds, NodeId, SnapshotMark, Term } from './replica.ts';
 
 export interface IncomingSnapshot {
   readonly mark: SnapshotMark;
-  /** Bytes of the whole. */
+  /** The size of the whole snapshot in bytes. */
   readonly total: number;
   readonly parts: Uint8Array[];
   received: number;
-  /** All chunks are here and the state machine is storing them. */
+  /** True once all chunks have arrived and the state machine is storing them. */
   keeping: boolean;
-  /** The node to tell, and the round of the chunk that came last. */
+  /** The sender to reply to, and the heartbeat round of the latest chunk. */
   from: NodeId;
   round: number;
 }
@@ -18,13 +18,16 @@ export function incomingSnapshot(mark: SnapshotMark, total: number): IncomingSna
   return { mark, total, parts: [], received: 0, keeping: false, from: '', round: 0 };
 }
 
-/** Whether these are chunks of the one that is coming already: it goes on where it stopped, whoever sends it now. */
+/**
+ * True if the metadata matches the snapshot that is being received. The transfer can then resume, even from a
+ * different sender.
+ */
 export function isSameSnapshot(coming: IncomingSnapshot, mark: SnapshotMark, total: number): boolean {
   const { index, term, hash } = coming.mark;
   return index === mark.index && term === mark.term && hash === mark.hash && coming.total === total;
 }
 
-/** @returns false for a chunk that is not the one wanted */
+/** Appends a chunk to the incoming snapshot. Returns false if the chunk is not at the expected offset. */
 export function takeChunk(coming: IncomingSnapshot, offset: number, data: Uint8Array): boolean {
   if (offset !== coming.received) return false;
   coming.parts.push(data);
@@ -35,13 +38,13 @@ export function takeChunk(coming: IncomingSnapshot, offset: number, data: Uint8A
 export interface OutgoingSnapshot {
   readonly index: LogIndex;
   readonly term: Term;
-  /** The chunk wanted next. */
+  /** The offset of the next chunk to send. */
   offset: number;
-  /** The host reads a chunk, or one is under way. */
+  /** When the pending chunk was requested from the host. Null if no chunk is being read or in flight. */
   busySince: Milliseconds | null;
 }
 
-/** What the host is asked for next. */
+/** Marks the transfer as busy and returns the request that reads its next chunk. */
 export function nextChunk(
   going: OutgoingSnapshot,
   peer: NodeId,
@@ -52,7 +55,7 @@ export function nextChunk(
   return { kind: 'read-chunk', index: going.index, offset: going.offset, bytesMax, peer };
 }
 
-/** A chunk that got no answer for so long is sent again. */
+/** True if no chunk is pending, or if the pending chunk has timed out and should be sent again. */
 export function isChunkDue(
   { busySince }: OutgoingSnapshot,
   now: Milliseconds,

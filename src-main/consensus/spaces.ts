@@ -1,13 +1,19 @@
-/** The rows that a replica of each protocol keeps on its disk, for whoever opens a disk without loading the protocol. */
+/**
+ * The kinds of rows that each protocol stores on disk. This lets code open a disk without loading the
+ * protocol.
+ */
 import type { ProtocolId } from './protocols.ts';
 
 export interface Space {
   readonly name: string;
-  /** Its keys follow each other from where the row `snapshot/0` lets them begin; a hole is damage. */
+  /**
+   * If true, the keys are consecutive from the log start recorded in row `snapshot/0`, and a gap means
+   * corruption.
+   */
   readonly isContiguous: boolean;
 }
 
-/** What stands in them, `persistence.ts` of the protocol says. */
+/** The protocol's `persistence.ts` documents the contents of each space. */
 const PAXOS_SPACES: readonly Space[] = [
   { name: 'meta', isContiguous: false },
   { name: 'log', isContiguous: false },

@@ -1,4 +1,7 @@
-/** What a replica shows of itself: to a node that records how it began, to a simulation that watches it, and to tests. */
+/**
+ * A read-only view of a replica's state. Nodes use it to record their initial state, and the simulation and
+ * tests use it to inspect replicas.
+ */
 import type {
   ChainHash,
   Configuration,
@@ -16,11 +19,11 @@ export interface TermRun {
   readonly first: LogIndex;
   readonly last: LogIndex;
   readonly term: Term;
-  /** In which they were accepted last, where the protocol tells the two apart. */
+  /** The ballot in which the entries were last accepted, if the protocol distinguishes it from `term`. */
   readonly ballot?: Term;
 }
 
-/** The entry behind which a log begins: 0 of term 0 unless it was compacted. */
+/** The entry just before the first entry of a log. Its index and term are 0 unless the log was compacted. */
 export interface LogStart {
   readonly index: LogIndex;
   readonly term: Term;
@@ -28,24 +31,24 @@ export interface LogStart {
 }
 
 export interface LogView {
-  /** The first entry held is the one after it. */
+  /** The entry just before the first stored entry. */
   readonly start: LogStart;
   readonly lastIndex: LogIndex;
   readonly lastTerm: Term;
   readonly runs: readonly TermRun[];
-  /** 0 before the first entry, and where there is none. */
+  /** Returns the term of an entry, or 0 for index 0 or a gap in the log. */
   termAt(index: LogIndex): Term;
   hashAt(index: LogIndex): ChainHash;
   entryAt(index: LogIndex): Entry;
 }
 
-/** A configuration and the entry that brought it; the last one is in force. */
+/** A configuration and the index of the entry that introduced it. The latest one is active. */
 export interface ConfigurationEntry {
   readonly index: LogIndex;
   readonly configuration: Configuration;
 }
 
-/** A moment of a replica, copied. */
+/** A copy of a replica's state at one point in time. */
 export interface ReplicaStatus {
   readonly id: NodeId;
   readonly role: Role;
@@ -53,15 +56,15 @@ export interface ReplicaStatus {
   readonly votedFor: NodeId | null;
   readonly leader: NodeId | null;
   readonly commitIndex: LogIndex;
-  /** The last entry that the host reported applied. */
+  /** The last entry that the host reported as applied. */
   readonly appliedIndex: LogIndex;
-  /** The last entry that the host reported durable. */
+  /** The last entry that the host reported as durable. */
   readonly durableIndex: LogIndex;
   readonly lastIndex: LogIndex;
   readonly lastHash: ChainHash;
   readonly runs: readonly TermRun[];
   readonly snapshot: SnapshotMark | null;
-  /** The configuration in force and the entry that brought it. */
+  /** The active configuration and the entry that introduced it. */
   readonly configuration: ConfigurationEntry;
   readonly leaseHeld: boolean;
   readonly transferTo: NodeId | null;

@@ -1,4 +1,7 @@
-/** The acceptor (Paxos Made Simple §2.2): a promise holds for one slot. It answers when what it says is on its disk. */
+/**
+ * The basic Paxos acceptor (Paxos Made Simple §2.2). Each promise covers one slot. The acceptor replies only
+ * after its state is on disk.
+ */
 import { teach } from '../paxos/learner.ts';
 import { mayVote, refuse, sendWhenDurable, whyNoVote } from '../paxos/learner-state.ts';
 import type { Accept, Prepare } from '../paxos/messages.ts';
@@ -8,7 +11,10 @@ import { accept, promise, promiseFor } from './promises.ts';
 import { noteOutbid } from './proposer.ts';
 import type { BasicPaxosState } from './state.ts';
 
-/** Phase 1b: promises to accept nothing of an earlier ballot in this slot any more, and tells what it has accepted there. */
+/**
+ * Phase 1b: promises not to accept lower ballots in this slot, and reports the value that it has accepted
+ * there, if any.
+ */
 export function handlePrepare(basic: BasicPaxosState, message: Prepare): void {
   const { from: proposer, term: ballot, body } = message;
   const { from: slot } = body;
@@ -18,7 +24,7 @@ export function handlePrepare(basic: BasicPaxosState, message: Prepare): void {
     return;
   }
   if (basic.rules.knowsChosen(basic, slot)) {
-    // Nobody need vote any more.
+    // The slot is already decided, so send the chosen value instead of a promise.
     teach(basic, proposer, slot);
     return;
   }
@@ -38,7 +44,7 @@ export function handlePrepare(basic: BasicPaxosState, message: Prepare): void {
   basic.rules.sendPromise(basic, { type: 'Promise', from: basic.id, to: proposer, term: ballot, body: told });
 }
 
-/** Phase 2b: accepts what is proposed, unless it has promised not to. */
+/** Phase 2b: accepts the proposed value, unless the acceptor has promised a higher ballot. */
 export function handleAccept(basic: BasicPaxosState, message: Accept): void {
   const { from: proposer, term: ballot, body } = message;
   const [entry] = body.entries;
@@ -66,7 +72,7 @@ export function handleAccept(basic: BasicPaxosState, message: Accept): void {
   });
 }
 
-/** Tells the proposer which promise stands in its way. */
+/** Sends the proposer a Reject that includes the promised ballot. */
 function reject(
   basic: BasicPaxosState,
   { from: to, type, term }: Message,

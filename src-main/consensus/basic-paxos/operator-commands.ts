@@ -1,4 +1,4 @@
-/** Commands that an operator gives a replica by hand, and those that are refused because nobody leads. */
+/** Operator commands for basic Paxos. Commands that need a leader are rejected. */
 import { PAXOS_REFUSES } from '../paxos/operator-commands.ts';
 import { refuse } from '../paxos/learner-state.ts';
 import { snapshotByHand } from '../paxos/snapshot.ts';
@@ -9,7 +9,7 @@ import type { BasicPaxosState } from './state.ts';
 
 const NOBODY_LEADS = 'in basic Paxos nobody leads: every node proposes for its own clients';
 
-/** Each with the reason. */
+/** The operator commands that basic Paxos does not support, each with the reason. */
 export const BASIC_PAXOS_REFUSES = {
   ...PAXOS_REFUSES,
   campaign: NOBODY_LEADS,
@@ -17,7 +17,7 @@ export const BASIC_PAXOS_REFUSES = {
   'transfer-leadership': NOBODY_LEADS,
 } as const satisfies Partial<Record<OperatorInput['kind'], string>>;
 
-/** Does what somebody asks for, or says why not. */
+/** Executes an operator command, or records why it was rejected. */
 export function obeyOperator(basic: BasicPaxosState, command: OperatorInput): void {
   switch (command.kind) {
     case 'snapshot':

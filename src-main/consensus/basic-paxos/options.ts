@@ -1,4 +1,7 @@
-/** The timers and options of a replica of basic Paxos. Nobody leads, so there is nothing to say of leaders, leases and reads by them. */
+/**
+ * The timers and options of basic Paxos. It has no leader, so it has no options for leases or leader-based
+ * reads.
+ */
 import {
   flawOfLimits,
   flawOfSessionChange,
@@ -24,18 +27,21 @@ const SHARED = [
   'clientSessions',
 ] as const satisfies readonly (keyof LogOptions)[];
 
-/** The election timeout bounds how long a chunk of a snapshot may take: there are no elections. */
+/** Basic Paxos has no elections. It uses the election timeout only as the timeout for a snapshot chunk. */
 export interface BasicPaxosOptions extends Timers, Pick<LogOptions, (typeof SHARED)[number]> {
-  /** Only quorums of different phases must overlap (Howard, Malkhi and Spiegelman, Flexible Paxos, 2016). */
+  /**
+   * The quorum size of each phase. Only quorums of different phases must overlap (Howard, Malkhi and
+   * Spiegelman, Flexible Paxos, 2016).
+   */
   readonly quorums: Quorums;
   /**
-   * The longest pause after a ballot was outbid, doubled at each further one that is. Without any, two proposers can outbid each other for ever
-   * (Paxos Made Simple §2.4).
+   * The maximum backoff after a ballot is preempted, doubled on each further preemption. Without backoff, two
+   * proposers can preempt each other forever (Paxos Made Simple §2.4).
    */
   readonly backOffMs: Milliseconds;
 }
 
-/** Options as somebody gives them: the timers must be among them, the rest has defaults. */
+/** Options as the caller provides them. The timers are required, and the rest have defaults. */
 export type BasicPaxosOptionsGiven = Timers & Partial<BasicPaxosOptions>;
 
 const BACK_OFF_MS_MAX = 60_000;
@@ -60,7 +66,11 @@ export const BASIC_PAXOS_OPTION_FORMS: Readonly<Record<keyof BasicPaxosOptions, 
   },
 };
 
-/** @throws RangeError that names the option when one makes no sense, or two together are unsafe */
+/**
+ * Fills in defaults and validates the result.
+ *
+ * @throws RangeError that names the option if a value is invalid or a combination is unsafe.
+ */
 export function resolveBasicPaxosOptions(given: BasicPaxosOptionsGiven, voters?: number): BasicPaxosOptions {
   const options: BasicPaxosOptions = { ...BASIC_PAXOS_DEFAULTS, ...withoutUndefined(given) };
   const flaw = flawOfBasicPaxosOptions(options, voters);
@@ -68,7 +78,10 @@ export function resolveBasicPaxosOptions(given: BasicPaxosOptionsGiven, voters?:
   return options;
 }
 
-/** Why these options make no sense or are unsafe together, beginning with the option's name; undefined if they are sound. */
+/**
+ * Returns why the options are invalid or unsafe in combination, or undefined if they are valid. The message
+ * starts with the option's name.
+ */
 export function flawOfBasicPaxosOptions(options: BasicPaxosOptions, voters = 0): string | undefined {
   const { backOffMs, quorums } = options;
   if (!(backOffMs >= 0 && backOffMs <= BACK_OFF_MS_MAX))
@@ -76,10 +89,13 @@ export function flawOfBasicPaxosOptions(options: BasicPaxosOptions, voters = 0):
   return flawOfTimers(options) ?? flawOfLimits(options) ?? flawOfQuorums(voters, quorums);
 }
 
-/** The options that a running replica can change, with their new values. */
+/** New option values for a running replica. */
 export type BasicPaxosOptionChanges = Changes<BasicPaxosOptions>;
 
-/** Why these changes cannot be made while replicas run, beginning with the option's name; undefined if they can. */
+/**
+ * Returns why the changes cannot be made at runtime, or undefined if they can. The message starts with the
+ * option's name.
+ */
 export function flawOfBasicPaxosChanges(
   options: BasicPaxosOptions,
   changes: BasicPaxosOptionChanges,
@@ -92,7 +108,7 @@ export function flawOfBasicPaxosChanges(
   );
 }
 
-/** The part of a record by option that is about the options which basic Paxos shares. */
+/** Picks the options that basic Paxos shares with the other protocols. */
 function shared<All extends Readonly<Record<(typeof SHARED)[number], unknown>>>(
   all: All,
 ): Pick<All, (typeof SHARED)[number]> {

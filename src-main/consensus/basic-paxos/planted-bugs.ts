@@ -1,34 +1,39 @@
-/** The bugs of `paxos/planted-bugs.ts` that a proposer or acceptor of single slots can have, too. */
+/** The planted bugs from `paxos/planted-bugs.ts` that also apply to single-slot proposers and acceptors. */
 import { countOwnPromise } from './proposer.ts';
 import { SOUND, type Rules } from './rules.ts';
 
 const MUTATIONS = {
-  /** An Accept is not held against the promise. */
+  /** The acceptor does not check an Accept against its promise. */
   'accept-below-promise': { obeys: () => true },
-  /** Accepting does not raise the promise: ScyllaDB #6139. */
+  /** Accepting a value does not raise the promise (ScyllaDB #6139). */
   'accept-keeps-promise': { raisePromise: () => undefined },
-  /** The Promise leaves before it is on disk. */
+  /** The Promise is sent before it is on disk. */
   'promise-not-durable': { sendPromise: (basic, message) => basic.out.send.push(message) },
-  /** The ballot that a proposer begins is kept in memory alone: asked in phxpaxos #145, and guarded there. */
+  /**
+   * A proposer keeps its new ballot only in memory. phxpaxos #145 asks about this case, which phxpaxos guards
+   * against.
+   */
   'ballot-reused': {
     keepOwnBallot(basic, slot, ballot) {
       basic.promises.set(slot, ballot);
       countOwnPromise(basic, ballot);
     },
   },
-  /** The first value reported is taken, not that of the highest ballot: OCons #21. */
+  /** The proposer adopts the first reported value instead of the one with the highest ballot (OCons #21). */
   'adopts-any-value': { safeValue: ([first]) => first },
-  /** Promises for an earlier ballot of one's own count, too: MyPaxos #18. */
+  /** The proposer also counts promises for its earlier ballots (MyPaxos #18). */
   'stale-promise': { countsPromise: () => true },
-  /** A compacted slot is promised as if nothing had ever been accepted there: ScyllaDB #6154, #6149. */
+  /**
+   * The acceptor treats a compacted slot as if it had never accepted a value there (ScyllaDB #6154, #6149).
+   */
   'compaction-forgets': {
     knowsChosen: ({ log }, slot) => slot > log.start.index && slot <= log.chosenTo,
   },
-  /** Saving or installing a snapshot removes what was accepted behind it: camunda #6092. */
+  /** Saving or installing a snapshot removes values accepted in later slots (camunda #6092). */
   'snapshot-drops-log': { lastKeptBySnapshot: ({ log }, index) => Math.max(index, log.chosenTo) },
-  /** An Accept is answered before its value is on disk: etcd #14370, of one member. */
+  /** An Accept is acknowledged before its value is on disk (etcd #14370, in a single-member cluster). */
   'ack-before-durable': { sendAccepted: (basic, message) => basic.out.send.push(message) },
-  /** A node promises and accepts on whatever disk it finds: rethinkdb #5289. */
+  /** A node promises and accepts even after its disk was replaced (rethinkdb #5289). */
   'wiped-node-rejoins': { isOwnDisk: () => true },
 } satisfies Record<string, Partial<Rules>>;
 

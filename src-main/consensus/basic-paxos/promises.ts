@@ -1,28 +1,33 @@
-/** Promises by slot, and what is accepted under them. On disk: space `promise`, key = slot: `{ ballot }`; all else is as `paxos/persistence.ts` has it. */
+/**
+ * Per-slot promises and acceptances. A promise is stored as `{ ballot }` in the `promise` space, keyed by
+ * slot. All other rows are described in `paxos/persistence.ts`.
+ */
 import { sayAccepted, writeSlot } from '../paxos/persistence.ts';
 import type { Entry, LogIndex, Row, Term } from '../replica.ts';
 import type { BasicPaxosState } from './state.ts';
 
-/** 0 where nothing was promised. */
+/** Returns the ballot promised for a slot, or 0 if there is none. */
 export function promiseFor({ promises }: BasicPaxosState, slot: LogIndex): Term {
   return promises.get(slot) ?? 0;
 }
 
-/** On disk with this step's write. */
+/** Records a promise and adds it to this step's write. */
 export function promise(basic: BasicPaxosState, slot: LogIndex, ballot: Term): void {
   basic.promises.set(slot, ballot);
   basic.out.puts.push({ space: 'promise', key: slot, value: { ballot } });
   noteBallot(basic, ballot);
 }
 
-/** The highest ballot of any slot is on disk, too, so that a restart never begins one of its own twice. */
+/**
+ * Tracks the highest ballot of any slot. It is persisted, so that a restarted proposer never reuses a ballot.
+ */
 export function noteBallot(basic: BasicPaxosState, ballot: Term): void {
   if (ballot <= basic.promise) return;
   basic.promise = ballot;
   basic.promiseChanged = true;
 }
 
-/** Writes the value, unless it holds it from this ballot already. */
+/** Stores an accepted value, unless it was already accepted in this ballot. */
 export function accept(basic: BasicPaxosState, entry: Entry, ballot: Term): void {
   const known = basic.log.at(entry.index);
   if (known?.ballot === ballot) return;
@@ -30,7 +35,10 @@ export function accept(basic: BasicPaxosState, entry: Entry, ballot: Term): void
   sayAccepted(basic, [entry], ballot);
 }
 
-/** A slot that is known to be chosen needs no promise. It goes with the write that says up to where all are. */
+/**
+ * Deletes the promises for slots in the chosen prefix, which no longer need them. The delete is part of the
+ * write that records the end of the prefix.
+ */
 export function forgetPromises(basic: BasicPaxosState): void {
   const { written, promises, log, forgottenTo, out } = basic;
   const { chosenTo } = log;
@@ -41,9 +49,9 @@ export function forgetPromises(basic: BasicPaxosState): void {
 }
 
 /**
- * The promises among a disk's rows, and the other rows.
+ * Splits a disk's rows into promises and other rows.
  *
- * @throws Error that names a row that is malformed
+ * @throws Error that names the row if a promise is malformed.
  */
 export function restorePromises(rows: readonly Row[]): { promises: Map<LogIndex, Term>; others: Row[] } {
   const promises = new Map<LogIndex, Term>();

@@ -1,6 +1,7 @@
 /**
- * The proposer (Paxos Made Simple §2.2). It proposes the commands of its own clients, one after another, each for the first slot that it does not
- * know to be chosen. Where another value must be proposed there, its own waits for the next slot.
+ * The basic Paxos proposer (Paxos Made Simple §2.2). It proposes its own clients' commands one at a time,
+ * each in the first slot that is not known to be chosen. If it must adopt another value in that slot, its own
+ * command waits for the next slot.
  */
 import type { Reason } from '../reasons.ts';
 import { weightOf } from '../entry-weight.ts';
@@ -15,13 +16,13 @@ import type { Entry, LogIndex, Proposal, Term } from '../replica.ts';
 import { accept } from './promises.ts';
 import type { Attempt, BasicPaxosState } from './state.ts';
 
-/** A pause grows no longer than this many times the first. */
+/** The backoff grows to at most this multiple of its initial value. */
 const PAUSES_MAX = 32;
 
 export function takeProposals(basic: BasicPaxosState, proposals: readonly Proposal[]): void {
   for (const proposal of proposals) {
     const { id } = proposal;
-    // A client that asks again is waited for already.
+    // This is a retry of a command that is already queued.
     if (basic.waiting.has(id)) continue;
     const why = whyNotTaken(basic, proposal);
     if (why === undefined) {
@@ -41,7 +42,7 @@ function whyNotTaken(basic: BasicPaxosState, proposal: Proposal): string | undef
   return isTooMuch ? `more than ${options.maxUncommittedBytes} characters would be open` : undefined;
 }
 
-/** Begins a ballot if somebody waits for one. */
+/** Starts a ballot if a command is waiting and the proposer is neither busy nor backing off. */
 export function proposeNext(basic: BasicPaxosState): void {
   const { attempt, waiting, now, pausedUntil, log, id, seen, promise } = basic;
   if (attempt !== null || waiting.size === 0 || now < pausedUntil || !mayVote(basic)) return;
@@ -56,7 +57,7 @@ export function proposeNext(basic: BasicPaxosState): void {
   basic.rules.keepOwnBallot(basic, slot, ballot);
 }
 
-/** Asks everybody who has not answered: first for a promise, then to accept. */
+/** Sends the current phase's request (Prepare or Accept) to every acceptor that has not replied yet. */
 export function ask(basic: BasicPaxosState, attempt: Attempt): void {
   const { id: from, configuration, options, log, out } = basic;
   const { slot, ballot: term, value, promises, accepted } = attempt;
@@ -74,7 +75,7 @@ export function ask(basic: BasicPaxosState, attempt: Attempt): void {
   }
 }
 
-/** Its own promise in this ballot is on disk. */
+/** Counts the proposer's own promise once it is on disk. */
 export function countOwnPromise(basic: BasicPaxosState, ballot: Term): void {
   const { attempt, log, id } = basic;
   if (attempt?.ballot !== ballot || attempt.value !== null) return;
@@ -95,7 +96,7 @@ export function handlePromise(basic: BasicPaxosState, message: Promised): void {
   propose(basic, attempt);
 }
 
-/** Phase 2a, once enough acceptors have promised. */
+/** Phase 2a: proposes a value once a quorum of acceptors has promised. */
 function propose(basic: BasicPaxosState, attempt: Attempt): void {
   const { slot, ballot, promises } = attempt;
   if (promises.size < basic.quorums.prepare) return;
@@ -130,7 +131,7 @@ function whyThisValue({ promises }: Attempt, safe: AcceptedEntry | undefined): R
   return { reason: `that of ballot ${safe.ballot}, which ${tellers.sort().join(' and ')} accepted` };
 }
 
-/** Its own acceptance is on disk, or another acceptor's. */
+/** Counts an acceptance: the proposer's own once it is on disk, or one reported by another acceptor. */
 export function countAccepted(basic: BasicPaxosState, node: string, ballot: Term): void {
   const { attempt, log, configuration, quorums } = basic;
   if (attempt?.ballot !== ballot || attempt.value === null || !configuration.voters.includes(node)) return;
@@ -164,13 +165,19 @@ export function handleReject(basic: BasicPaxosState, { from, term, body }: Rejec
   else refuse(basic, what, from, reason);
 }
 
-/** Its own acceptor has promised or accepted `ballot` in the slot: whatever it proposes there in a lower one is lost. */
+/**
+ * Called when the local acceptor promises or accepts `ballot` in a slot. This preempts any local attempt
+ * there with a lower ballot.
+ */
 export function noteOutbid(basic: BasicPaxosState, slot: LogIndex, ballot: Term, reason: string): void {
   const { attempt } = basic;
   if (attempt?.slot === slot && attempt.ballot < ballot) outbid(basic, attempt, ballot, reason);
 }
 
-/** The proposer tries again after a pause that grows with each defeat, so that another one can finish meanwhile (Paxos Made Simple §2.4). */
+/**
+ * Abandons a preempted ballot. The proposer retries after a random exponential backoff, which gives a
+ * competing proposer time to finish (Paxos Made Simple §2.4).
+ */
 function outbid(basic: BasicPaxosState, { slot, ballot }: Attempt, by: Term, reason: string): void {
   const { options, random, defeats, now } = basic;
   const pauseMs = options.backOffMs * Math.min(PAUSES_MAX, 2 ** defeats) * random();
@@ -180,7 +187,7 @@ function outbid(basic: BasicPaxosState, { slot, ballot }: Attempt, by: Term, rea
   basic.out.transitions.push({ kind: 'ballot', stage: 'outbid', slot, ballot, by, pauseMs, reason });
 }
 
-/** The chosen prefix rose from `from`: whose command is among it waits no more. */
+/** Called when the chosen prefix advances past `from`. Removes the newly chosen commands from the queue. */
 export function noteLearned(basic: BasicPaxosState, from: LogIndex): void {
   const { log, waiting } = basic;
   for (let index = from + 1; index <= log.chosenTo && waiting.size > 0; index++) {
@@ -190,7 +197,10 @@ export function noteLearned(basic: BasicPaxosState, from: LogIndex): void {
   endIfChosen(basic);
 }
 
-/** A snapshot tells nobody what was chosen in the slots that it covers: a command that others may have accepted is perhaps among it. */
+/**
+ * Called when a snapshot is installed. A snapshot does not list the commands that it covers, so any command
+ * that was already proposed now has an unknown outcome.
+ */
 export function noteSkipped(basic: BasicPaxosState): void {
   for (const [id, { proposed }] of basic.waiting) {
     if (!proposed) continue;

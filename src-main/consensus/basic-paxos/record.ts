@@ -1,4 +1,4 @@
-/** Basic Paxos as one record: what the lab must know to run it. */
+/** The protocol definition of basic Paxos. */
 import { flawOnPaxosDisks, votersNeeded } from '../paxos/options.ts';
 import type { Protocol } from '../protocol-record.ts';
 import { BASIC_PAXOS_REFUSES } from './operator-commands.ts';
@@ -17,7 +17,8 @@ export const BASIC_PAXOS: Protocol<BasicPaxosOptions, BasicPaxosBug> = {
   create: createBasicPaxos,
   options: {
     forms: BASIC_PAXOS_OPTION_FORMS,
-    // As the others have them, so that every difference that shows is one of the protocols.
+    // The same timers as the other protocols, so that any difference in results comes from the protocol
+    // itself.
     defaults: { ...BASIC_PAXOS_DEFAULTS, electionTimeoutMs: { min: 150, max: 300 }, heartbeatMs: 75 },
     resolve: resolveBasicPaxosOptions,
     flaw: flawOfBasicPaxosOptions,

@@ -1,6 +1,7 @@
 /**
- * Basic Paxos as a pure state machine: each slot of the log is a single decree of its own, and every node proposes (Lamport, "Paxos Made Simple",
- * 2001, §2; plain section numbers in this folder are that paper's). What it keeps, learns and teaches it shares with Multi-Paxos.
+ * Basic Paxos as a pure state machine. Each log slot is a separate single-decree instance, and every node
+ * proposes (Lamport, "Paxos Made Simple", 2001, §2; bare section numbers in this folder refer to that paper).
+ * Storage, learning and catch-up are shared with Multi-Paxos.
  */
 import { effectsOf, heedMachine, noteApplied, readMessage, statusOf } from '../paxos/hosting.ts';
 import { initialLearner } from '../paxos/initial-learner.ts';
@@ -34,14 +35,14 @@ import {
 } from './proposer.ts';
 import type { BasicPaxosState } from './state.ts';
 
-/** Options that are left out have their defaults. */
+/** The configuration of a new replica. Omitted options use their defaults. */
 export type BasicPaxosConfig = ReplicaConfig<BasicPaxosOptionsGiven, BasicPaxosBug>;
 
 /**
- * A replica as it comes up, with the promises that it persisted.
+ * Creates a replica and restores its persisted promises.
  *
- * @throws RangeError when an option or the configuration makes no sense
- * @throws Error that names the row when what was persisted is damaged
+ * @throws RangeError if an option or the configuration is invalid.
+ * @throws Error that names the row if the persisted state is corrupt.
  */
 export function createBasicPaxos(config: BasicPaxosConfig): WatchedReplica {
   return new BasicPaxos(initialState(config));
@@ -101,7 +102,8 @@ function initialState(config: BasicPaxosConfig): BasicPaxosState {
     attempt: null,
     defeats: 0,
     pausedUntil: now,
-    // At once: whoever comes back may know what others lack, and the other way round.
+    // Send the first heartbeat immediately: a restarted node may know chosen values that others lack, or vice
+    // versa.
     heartbeatAt: configuration.voters.length + configuration.learners.length > 1 ? now : Infinity,
   };
   basic.role = mayVote(basic) ? 'proposer' : 'learner';
@@ -143,7 +145,7 @@ function dispatch(basic: BasicPaxosState, input: Input): void {
       noteApplied(basic, input.index);
       return;
     case 'machine':
-      // One that came too late has taken no slot's place.
+      // A snapshot that arrived too late was not installed, so it covers no pending slots.
       if (heedMachine(basic, input.answer) && basic.restoring) noteSkipped(basic);
       return;
     case 'operator':
@@ -151,18 +153,21 @@ function dispatch(basic: BasicPaxosState, input: Input): void {
   }
 }
 
-/** A timeout fed before the deadline, because the host's timer was early or the deadline has moved, does nothing. */
+/**
+ * Handles a timeout. It does nothing before the deadline, which happens if the host's timer fired early or
+ * the deadline moved.
+ */
 function onTimeout(basic: BasicPaxosState): void {
   const { now, options, attempt, heartbeatAt } = basic;
   if (now >= heartbeatAt) {
     basic.heartbeatAt = now + options.heartbeatMs;
     tellChosen(basic);
   }
-  // Without an answer for so long the question is lost, or the answer.
+  // After a heartbeat interval without a reply, assume that the request or the reply was lost.
   if (attempt !== null && now >= attempt.askedAt + options.heartbeatMs) ask(basic, attempt);
 }
 
-/** So that who missed it learns. */
+/** Announces the end of the chosen prefix, so that nodes that missed a decision can catch up. */
 function tellChosen(basic: BasicPaxosState): void {
   const { id: from, promise: term, log, out } = basic;
   const { chosenTo } = log;
@@ -171,12 +176,15 @@ function tellChosen(basic: BasicPaxosState): void {
     out.send.push({ type: 'Heartbeat', from, to, term, body: { chosenTo, round: 0 } });
 }
 
-/** No ballot holds for all slots, so it vouches for none of what is held here. */
+/**
+ * Starts catch-up if the sender knows of more chosen slots. No ballot covers all slots, so a heartbeat cannot
+ * confirm that locally stored values are chosen.
+ */
 function handleHeartbeat(basic: BasicPaxosState, { from, body }: Heartbeat): void {
   if (body.chosenTo > basic.log.chosenTo) learnFrom(basic, from);
 }
 
-/** Its own promise and its own acceptance count once they are durable. */
+/** Counts the node's own promise and acceptance once they are durable. */
 function onPersisted(basic: BasicPaxosState, id: number): void {
   const { slots, ownBallot } = notePersisted(basic, id);
   if (ownBallot > 0) countOwnPromise(basic, ownBallot);

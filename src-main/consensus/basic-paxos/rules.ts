@@ -1,6 +1,6 @@
 /**
- * The decisions that safety hangs on, each in one place and by its name. The replica asks this table instead of deciding inline, so that a
- * planted bug can stand in for one of them while a sound replica carries no trace of bugs.
+ * The safety-critical decisions of basic Paxos, as a table of named rules. The replica calls these instead of
+ * deciding inline, so a planted bug can replace one rule without adding any bug-specific code to the replica.
  */
 import { sendWhenDurable, type LearnerRules } from '../paxos/learner-state.ts';
 import type { Accepted, AcceptedEntry, Promised } from '../paxos/messages.ts';
@@ -11,28 +11,28 @@ import { promise } from './promises.ts';
 import type { Attempt, BasicPaxosState } from './state.ts';
 
 export interface Rules extends LearnerRules {
-  /** Whether an Accept of `ballot` is to be obeyed after that promise. */
+  /** True if an Accept with `ballot` is allowed, given the `promised` ballot. */
   obeys(ballot: Term, promised: Term): boolean;
-  /** The ballot of an Accept is above the promise. */
+  /** Called when the ballot of an Accept is higher than the promise. */
   raisePromise(basic: BasicPaxosState, slot: LogIndex, ballot: Term): void;
   sendPromise(basic: BasicPaxosState, message: Promised): void;
   sendAccepted(basic: BasicPaxosState, message: Accepted): void;
-  /** A ballot of its own was begun, and Prepares are about to leave. */
+  /** Persists the proposer's new ballot before its Prepare messages are sent. */
   keepOwnBallot(basic: BasicPaxosState, slot: LogIndex, ballot: Term): void;
-  /** Whether this promise is one for the present ballot. */
+  /** True if the promise is for the current ballot. */
   countsPromise(attempt: Attempt, message: Promised): boolean;
-  /** The value that must be proposed where this was reported; undefined: any. */
+  /** Returns the reported value that must be proposed, or undefined if any value is safe. */
   safeValue(reported: readonly AcceptedEntry[]): AcceptedEntry | undefined;
-  /** Whether the slot is settled, so that nobody need vote there any more. */
+  /** True if the slot is known to be chosen and needs no more votes. */
   knowsChosen(basic: BasicPaxosState, slot: LogIndex): boolean;
 }
 
 export const SOUND: Rules = {
   ...SOUND_LEARNER,
   obeys: (ballot, promised) => ballot >= promised,
-  // Else a node that missed a Prepare would accept what an earlier proposer sent late.
+  // Otherwise, a node that missed a Prepare would accept a delayed Accept from an earlier proposer.
   raisePromise: promise,
-  // Paxos Made Simple §2.5: an acceptor records what it answers before it does.
+  // An acceptor persists its response before sending it (Paxos Made Simple §2.5).
   sendPromise: sendWhenDurable,
   sendAccepted: sendWhenDurable,
   keepOwnBallot: promise,

@@ -1,47 +1,47 @@
-/** Everything that a replica of basic Paxos knows, and what one step has decided so far. */
+/** The complete state of a basic Paxos replica, including the effects collected in the current step. */
 import type { AcceptedEntry } from '../paxos/messages.ts';
 import type { LearnerState } from '../paxos/learner-state.ts';
 import type { Entry, LogIndex, Milliseconds, NodeId, OperationId, Proposal, Term } from '../replica.ts';
 import type { BasicPaxosOptions } from './options.ts';
 import type { Rules } from './rules.ts';
 
-/** A ballot of its own, for one slot. */
+/** A ballot that this node is running for one slot. */
 export interface Attempt {
   readonly slot: LogIndex;
   readonly ballot: Term;
-  /** By acceptor that has promised, what it had accepted there. */
+  /** Maps each acceptor that has promised to the value that it had accepted in this slot. */
   readonly promises: Map<NodeId, AcceptedEntry | null>;
-  /** Proposed to everybody; null while promises are collected. */
+  /** The proposed value. Null while promises are being collected. */
   value: Entry | null;
   readonly accepted: Set<NodeId>;
-  /** When those who have not answered were asked last. */
+  /** When requests were last sent to the acceptors that have not replied. */
   askedAt: Milliseconds;
 }
 
-/** A client's command that is not yet known to be chosen. */
+/** A client command that is not yet known to be chosen. */
 export interface Waiting {
   readonly proposal: Proposal;
-  /** Others may have accepted it. */
+  /** True once the command has been proposed, so other nodes may have accepted it. */
   proposed: boolean;
 }
 
 export interface BasicPaxosState extends LearnerState {
   options: BasicPaxosOptions;
   readonly rules: Rules;
-  /** By slot that is not known to be chosen, the ballot below which nothing is accepted there any more. */
+  /** The promised ballot of each slot that is not known to be chosen. Lower ballots are rejected. */
   readonly promises: Map<LogIndex, Term>;
-  /** Promises for slots up to here are no longer on disk. */
+  /** Promises for slots up to this index have been deleted from disk. */
   forgottenTo: LogIndex;
 
-  /** The oldest is proposed first, and one at a time. */
+  /** Queued commands. They are proposed one at a time, oldest first. */
   readonly waiting: Map<OperationId, Waiting>;
-  /** Characters of them. */
+  /** The total size of the queued commands in characters. */
   waitingBytes: number;
   attempt: Attempt | null;
-  /** So many of its ballots were outbid since something was chosen in one. */
+  /** The number of times this node was preempted since one of its ballots last succeeded. */
   defeats: number;
-  /** No ballot begins before. */
+  /** The end of the current backoff. No ballot starts before this time. */
   pausedUntil: Milliseconds;
-  /** When everybody is told next what is chosen; Infinity where there is nobody else. */
+  /** When the next heartbeat announces the chosen prefix. Infinity if there are no other nodes. */
   heartbeatAt: Milliseconds;
 }
