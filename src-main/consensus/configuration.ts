@@ -62,12 +62,14 @@ export function changeConfiguration(
   transition: 'auto' | 'simple' | 'joint' | 'joint-explicit',
 ): Changed {
   if (isJoint(from))
-    return { refusal: `the configuration is joint (${describeConfiguration(from)}): leave that first` };
+    return {
+      refusal: `the cluster is in a joint configuration (${describeConfiguration(from)}): leave it before making another change`,
+    };
   const twice = changes.find(({ node }, at) =>
     changes.some((other, before) => before < at && other.node === node),
   );
-  if (twice !== undefined) return { refusal: `two changes concern ${twice.node}` };
-  if (changes.length === 0) return { refusal: 'no change is asked for' };
+  if (twice !== undefined) return { refusal: `${twice.node} appears in more than one change` };
+  if (changes.length === 0) return { refusal: 'the request contains no changes' };
   const target = withChanges(from, changes);
   if (typeof target === 'string') return { refusal: target };
   const moved = countMoved(from.voters, target.voters);
@@ -76,7 +78,7 @@ export function changeConfiguration(
   if (!joint) {
     if (moved > 1) {
       return {
-        refusal: `${moved} voters would change at once, and two majorities of such configurations need not overlap: change one at a time or go through a joint configuration (dissertation §4.1)`,
+        refusal: `${moved} voters would change at once, so the old and new majorities might not overlap: change one voter at a time or use a joint configuration (Raft dissertation §4.1)`,
       };
     }
     return { configuration: target };
@@ -97,7 +99,7 @@ export function changeConfiguration(
 
 /** Returns the configuration that ends the joint phase, which is the second step of a joint change. */
 export function leaveJoint(from: Configuration): Changed {
-  if (!isJoint(from)) return { refusal: 'the configuration is not joint' };
+  if (!isJoint(from)) return { refusal: 'the cluster is not in a joint configuration' };
   const { voters, learners, learnersNext, storage } = from;
   const left = { ...EMPTY_CONFIGURATION, voters, learners: [...learners, ...learnersNext].sort() };
   return { configuration: { ...left, storage: storageOf(left, storage) } };
@@ -112,26 +114,26 @@ function withChanges(from: Configuration, changes: readonly MembershipChange[]):
     const disk = change.kind === 'remove' ? undefined : change.storage;
     const newDisk = disk !== undefined && storage[node] !== undefined && storage[node] !== disk;
     if (newDisk && voters.has(node))
-      return `${node} is a voter on the disk ${storage[node]}: remove it before it comes back, as a learner, on the disk ${disk}`;
+      return `${node} is a voter with disk ${storage[node]}: remove it first, then add it as a learner with disk ${disk}`;
     if (newDisk && change.kind === 'add-voter')
-      return `${node} comes with another disk than it is known by: it may come back only as a learner`;
+      return `${node} has a different disk than the configuration lists: it can rejoin only as a learner`;
     if (disk !== undefined) storage[node] = disk;
     switch (change.kind) {
       case 'add-voter':
-        if (voters.has(node)) return `${node} is a voter already`;
+        if (voters.has(node)) return `${node} is already a voter`;
         learners.delete(node);
         voters.add(node);
         break;
       case 'add-learner':
-        if (learners.has(node) && !newDisk) return `${node} is a learner already`;
+        if (learners.has(node) && !newDisk) return `${node} is already a learner`;
         voters.delete(node);
         learners.add(node);
         break;
       case 'remove':
-        if (!voters.delete(node) && !learners.delete(node)) return `${node} is no member`;
+        if (!voters.delete(node) && !learners.delete(node)) return `${node} is not a member`;
     }
   }
-  if (voters.size === 0) return 'the last voter would be gone, and nobody could decide anything any more';
+  if (voters.size === 0) return 'the change would leave the cluster without any voters';
   const target = { ...EMPTY_CONFIGURATION, voters: [...voters].sort(), learners: [...learners].sort() };
   return { ...target, storage: storageOf(target, storage) };
 }
@@ -164,26 +166,25 @@ export function flawOfConfiguration(given: unknown): string | undefined {
     try {
       value = JSON.parse(given);
     } catch {
-      return 'it is no JSON';
+      return 'it is not valid JSON';
     }
   }
-  if (typeof value !== 'object' || value === null) return 'it is no record';
+  if (typeof value !== 'object' || value === null) return 'it is not an object';
   const { voters, outgoing, learners, learnersNext, autoLeave, storage } = value as Record<string, unknown>;
   if (!isNodeList(voters) || !isNodeList(outgoing) || !isNodeList(learners) || !isNodeList(learnersNext))
-    return 'voters, outgoing, learners and learnersNext must be lists of nodes, each named once';
+    return 'voters, outgoing, learners and learnersNext must be lists of nodes without duplicates';
   if (typeof autoLeave !== 'boolean') return 'autoLeave must be true or false';
   if (
     typeof storage !== 'object' ||
     storage === null ||
     Object.values(storage).some((id) => typeof id !== 'string')
   )
-    return 'storage must name a disk for each node';
-  if (voters.length === 0 && outgoing.length > 0)
-    return 'the incoming half of a joint configuration is empty';
+    return 'storage must map each node to a disk id';
+  if (voters.length === 0 && outgoing.length > 0) return 'the joint configuration has no incoming voters';
   const both = learners.find((node) => voters.includes(node) || outgoing.includes(node));
-  if (both !== undefined) return `${both} is both voter and learner`;
+  if (both !== undefined) return `${both} is both a voter and a learner`;
   const strange = learnersNext.find((node) => !outgoing.includes(node) || voters.includes(node));
-  if (strange !== undefined) return `${strange} is to become a learner, but it is no voter that leaves`;
+  if (strange !== undefined) return `${strange} is in learnersNext but is not an outgoing voter`;
   return undefined;
 }
 
@@ -194,7 +195,7 @@ export function flawOfConfiguration(given: unknown): string | undefined {
  */
 export function readConfiguration(given: unknown): Configuration {
   const flaw = flawOfConfiguration(given);
-  if (flaw !== undefined) throw new Error(`Not a configuration: ${flaw}`);
+  if (flaw !== undefined) throw new Error(`Invalid configuration: ${flaw}`);
   return (typeof given === 'string' ? JSON.parse(given) : given) as Configuration;
 }
 

@@ -12,5 +12,5 @@ export class InvariantBroken extends Error {
  * @throws InvariantBroken if `condition` is false.
  */
 export function invariant(condition: boolean, sentence: string): asserts condition {
-  if (!condition) throw new InvariantBroken(`Invariant broken: ${sentence}`);
+  if (!condition) throw new InvariantBroken(`Invariant violated: ${sentence}`);
 }

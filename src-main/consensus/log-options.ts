@@ -101,10 +101,10 @@ export const LOG_OPTION_FORMS = {
   reads: { kind: 'choice', of: ['log', 'read-index', 'lease'] },
   clockDriftBound: {
     kind: 'number',
-    what: 'a share, such as 0.05',
+    what: 'a fraction, such as 0.05',
     min: 0,
     max: 0.4,
-    becauseMax: 'a lease would be over almost at once',
+    becauseMax: 'a lease would expire almost immediately',
   },
   maxEntriesPerMessage: whole('a number of entries', 1, 100_000),
   // A character takes up to three bytes, and the message must fit in one frame.
@@ -144,13 +144,13 @@ export function flawOfLogChanges(options: LogOptions, changed: LogOptions): stri
   const flaw = flawOfSessionChange(options, changed);
   if (flaw !== undefined) return flaw;
   if (changed.reads !== options.reads)
-    return `reads cannot change in flight: nodes that still read by ${options.reads} would meet others that do not`;
+    return `reads cannot be changed while the cluster is running: some nodes would still use ${options.reads} while others use the new mode`;
   const rests =
     changed.electionTimeoutMs.min === options.electionTimeoutMs.min &&
     changed.clockDriftBound === options.clockDriftBound &&
     changed.checkQuorum === options.checkQuorum;
   if (options.reads === 'lease' && !rests)
-    return 'electionTimeoutMs.min, clockDriftBound and checkQuorum cannot change in flight while reads go by the lease, which rests on them';
+    return 'electionTimeoutMs.min, clockDriftBound and checkQuorum cannot be changed while the cluster is running with lease reads, because the lease depends on them';
   return undefined;
 }
 
@@ -158,7 +158,7 @@ type Sessions = Pick<LogOptions, 'clientSessions'>;
 
 export function flawOfSessionChange(options: Sessions, changed: Sessions): string | undefined {
   if (changed.clientSessions === options.clientSessions) return undefined;
-  return 'clientSessions cannot change in flight: the state machine was built with it';
+  return 'clientSessions cannot be changed while the cluster is running: it is fixed when the state machine is created';
 }
 
 export function flawOfTimers({ electionTimeoutMs: { min, max }, heartbeatMs }: Timers): string | undefined {
@@ -175,9 +175,9 @@ function flawOfReads({ reads, checkQuorum, clockDriftBound }: LogOptions): strin
   if (reads !== 'log' && reads !== 'read-index' && reads !== 'lease')
     return `reads must be log, read-index or lease, but it is ${String(reads)}`;
   if (reads === 'lease' && !checkQuorum)
-    return 'reads is lease, but checkQuorum is off: a leader that was replaced without hearing of it would go on serving stale reads. Turn checkQuorum on, or read by read-index';
+    return 'reads is set to lease, but checkQuorum is off: a deposed leader could keep serving stale reads. Turn checkQuorum on, or set reads to read-index';
   if (!(clockDriftBound >= 0 && clockDriftBound < 0.5))
-    return `clockDriftBound must be from 0 to below 0.5, but it is ${clockDriftBound}`;
+    return `clockDriftBound must be at least 0 and less than 0.5, but it is ${clockDriftBound}`;
   return undefined;
 }
 

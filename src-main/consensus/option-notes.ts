@@ -12,70 +12,92 @@ export interface OptionNote {
 
 export const OPTION_NOTES: Readonly<Record<keyof EveryOption, OptionNote>> = {
   electionTimeoutMs: {
-    purpose: 'a follower that hears nothing for a time drawn from `min` to `max` stands for election',
+    purpose:
+      'a follower starts an election if it hears from no leader for a random time between `min` and `max`',
     source: '§5.2, §9.3',
   },
-  heartbeatMs: { purpose: 'how often a leader says that it is there', source: '§5.2' },
+  heartbeatMs: { purpose: 'the interval between heartbeats', source: '§5.2' },
   termStartNoOp: {
-    purpose: 'a new leader appends an empty entry, so that earlier ones can commit',
+    purpose: 'a new leader appends an empty entry, so that entries from earlier terms can commit',
     source: '§5.4.2, §8',
   },
-  preVote: { purpose: 'ask before entering a term', source: 'diss. §9.6' },
+  preVote: {
+    purpose: 'a node checks that it could win an election before it increments its term',
+    source: 'diss. §9.6',
+  },
   checkQuorum: {
-    purpose: 'leaders without a majority step down, followers stay loyal',
+    purpose:
+      'a leader without a quorum steps down, and followers with an active leader do not vote for other candidates',
     source: 'diss. §6.2, §4.2.3',
   },
   priorities: {
-    purpose: 'of equal logs the one of lower priority is refused; 0 unless said',
+    purpose:
+      'if the logs are equally up to date, a voter rejects a candidate with a lower priority than its own; default: 0',
     source: 'TiKV',
   },
   stepDownOnRemoval: {
-    purpose: 'a leader that was removed steps down when that is committed',
+    purpose: 'a removed leader steps down once its removal is committed',
     source: 'diss. §4.2.2',
   },
-  reads: { purpose: 'how reads are answered that do not say it', source: '§8, diss. §6.4' },
+  reads: { purpose: 'the read mode for requests that do not specify one', source: '§8, diss. §6.4' },
   clockDriftBound: {
-    purpose: 'by what share a clock may run too fast or too slow; shortens the lease',
+    purpose: 'the maximum fraction by which a clock may run fast or slow; a larger bound shortens the lease',
     source: 'diss. §6.4.1',
   },
-  maxEntriesPerMessage: { purpose: 'entries in one message', source: 'hashicorp/raft' },
+  maxEntriesPerMessage: { purpose: 'the maximum number of entries per message', source: 'hashicorp/raft' },
   maxBytesPerMessage: {
-    purpose: 'characters of entries in one message; a single entry always fits',
+    purpose:
+      'the maximum size of the entries in one message, in characters; a single entry is always allowed',
     source: 'etcd',
   },
   maxInflightMessages: {
-    purpose: 'messages with entries that a follower may have unanswered; 1 switches pipelining off',
+    purpose: 'the maximum number of unacknowledged messages with entries per follower; 1 disables pipelining',
     source: 'diss. §10.2.2, etcd',
   },
-  maxInflightBytes: { purpose: 'the same in characters; a single message always fits', source: 'etcd' },
-  maxUncommittedBytes: {
-    purpose: 'characters of entries that a leader holds uncommitted before it refuses proposals',
+  maxInflightBytes: {
+    purpose:
+      'the maximum size of unacknowledged entries per follower, in characters; a single message is always allowed',
     source: 'etcd',
   },
-  overlapPersistence: { purpose: 'send entries while they are written, not after', source: 'diss. §10.2.1' },
-  conflictHints: { purpose: 'go back a term at a time where logs differ', source: 'end of §5.3' },
+  maxUncommittedBytes: {
+    purpose: 'the maximum size of uncommitted entries, in characters, before the leader rejects proposals',
+    source: 'etcd',
+  },
+  overlapPersistence: {
+    purpose: 'send entries in parallel with writing them to disk',
+    source: 'diss. §10.2.1',
+  },
+  conflictHints: {
+    purpose: 'when logs conflict, back up one term at a time instead of one entry',
+    source: 'end of §5.3',
+  },
   snapshotEveryEntries: {
-    purpose: 'entries applied between two snapshots; 0: only when asked for',
+    purpose: 'the number of applied entries between snapshots; 0 takes snapshots only on request',
     source: '§7, diss. §5.1',
   },
-  snapshotKeepEntries: { purpose: 'entries kept in the log before a snapshot', source: 'etcd' },
-  snapshotChunkBytes: { purpose: 'bytes of a snapshot in one message', source: 'Figure 13' },
-  clientSessions: { purpose: 'a retried operation is applied once', source: '§8, diss. §6.3' },
+  snapshotKeepEntries: { purpose: 'the number of entries kept in the log before a snapshot', source: 'etcd' },
+  snapshotChunkBytes: { purpose: 'the maximum number of snapshot bytes per message', source: 'Figure 13' },
+  clientSessions: { purpose: 'a retried operation is applied only once', source: '§8, diss. §6.3' },
   quorums: {
     purpose:
-      'how many nodes must promise and how many accept (0: a majority), together more than there are nodes: fewer for writes mean more for a change of leader',
+      'how many nodes must promise and how many must accept (0 means a majority); the sum must exceed the number of voters, so a smaller quorum for writes needs a larger one for leader changes',
     source: 'Flexible Paxos',
   },
-  windowSlots: { purpose: 'slots that a leader may have open at once', source: 'Paxos Made Simple §3' },
+  windowSlots: {
+    purpose: 'the maximum number of slots that a leader may have in flight',
+    source: 'Paxos Made Simple §3',
+  },
   acceptInOrder: {
-    purpose: 'a node accepts a slot only when it has all before it, so there are no holes',
+    purpose: 'a node accepts a slot only if it has all earlier slots, so the log has no gaps',
   },
   learning: {
-    purpose: 'who is told what a node accepted; with `everybody` all learn at once, for many more messages',
+    purpose:
+      'which nodes are notified of an acceptance; with `everybody`, all nodes learn at once, at the cost of many more messages',
     source: 'Paxos Made Simple §2.3',
   },
   backOffMs: {
-    purpose: 'the longest pause after a first defeat, doubled at each further one; 0: none',
+    purpose:
+      'the maximum random backoff after a proposer is first preempted, doubled on each further preemption; 0 disables backoff',
     source: 'Paxos Made Simple §2.4',
   },
 };

@@ -53,7 +53,7 @@ export function isProtocol(name: string): name is ProtocolId {
  */
 export function protocolIdOf(name: string): ProtocolId {
   if (isProtocol(name)) return name;
-  throw new Error(`There is no protocol "${name}"; there is ${Object.keys(PROTOCOLS).join(', ')}.`);
+  throw new Error(`Unknown protocol "${name}". Valid protocols: ${Object.keys(PROTOCOLS).join(', ')}.`);
 }
 
 /**

@@ -29,14 +29,22 @@ export function handlePrepare(basic: BasicPaxosState, message: Prepare): void {
     return;
   }
   if (ballot < promised) {
-    reject(basic, message, promised, `ballot ${ballot} is below ${promised}`);
+    reject(
+      basic,
+      message,
+      promised,
+      `ballot ${formatBallot(ballot)} is lower than the promised ballot ${formatBallot(promised)}`,
+    );
     return;
   }
   if (ballot > promised) {
-    const reason = promised === 0 ? 'the first there' : `above ballot ${promised}`;
+    const reason =
+      promised === 0
+        ? 'first promise for this slot'
+        : `higher than the promised ballot ${formatBallot(promised)}`;
     basic.out.transitions.push({ kind: 'vote', term: ballot, candidate: proposer, reason, slot });
     promise(basic, slot, ballot);
-    noteOutbid(basic, slot, ballot, `${proposer} asks for promises`);
+    noteOutbid(basic, slot, ballot, `${proposer} sent a Prepare with a higher ballot`);
   }
   const held = basic.log.at(slot);
   const entries = held === undefined ? [] : [acceptedEntry(held)];
@@ -56,11 +64,16 @@ export function handleAccept(basic: BasicPaxosState, message: Accept): void {
   }
   const promised = promiseFor(basic, slot);
   if (!basic.rules.obeys(ballot, promised)) {
-    reject(basic, message, promised, `ballot ${ballot} is below ${promised}`);
+    reject(
+      basic,
+      message,
+      promised,
+      `ballot ${formatBallot(ballot)} is lower than the promised ballot ${formatBallot(promised)}`,
+    );
     return;
   }
   if (ballot > promised) basic.rules.raisePromise(basic, slot, ballot);
-  noteOutbid(basic, slot, ballot, `${proposer} has a value accepted`);
+  noteOutbid(basic, slot, ballot, `${proposer} sent an Accept with a higher ballot`);
   accept(basic, entry, ballot);
   const told = { slots: [[slot, slot]] as const, round: body.round };
   basic.rules.sendAccepted(basic, {

@@ -7,7 +7,7 @@ import type { OperatorInput } from '../replica.ts';
 import { flawOfBasicPaxosChanges, type BasicPaxosOptionChanges } from './options.ts';
 import type { BasicPaxosState } from './state.ts';
 
-const NOBODY_LEADS = 'in basic Paxos nobody leads: every node proposes for its own clients';
+const NOBODY_LEADS = 'basic Paxos has no leader: every node proposes for its own clients';
 
 /** The operator commands that basic Paxos does not support, each with the reason. */
 export const BASIC_PAXOS_REFUSES = {

@@ -59,7 +59,7 @@ export const BASIC_PAXOS_OPTION_FORMS: Readonly<Record<keyof BasicPaxosOptions, 
   quorums: QUORUMS_FORM,
   backOffMs: {
     kind: 'number',
-    what: 'a number of milliseconds, 0 for no pause',
+    what: 'a number of milliseconds, or 0 for no backoff',
     unit: ' ms',
     min: 0,
     max: BACK_OFF_MS_MAX,

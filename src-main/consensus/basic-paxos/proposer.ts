@@ -39,7 +39,9 @@ function whyNotTaken(basic: BasicPaxosState, proposal: Proposal): string | undef
   const { options, waitingBytes } = basic;
   if (!mayVote(basic)) return whyNoVote(basic);
   const isTooMuch = waitingBytes > 0 && waitingBytes + weightOf(proposal) > options.maxUncommittedBytes;
-  return isTooMuch ? `more than ${options.maxUncommittedBytes} characters would be open` : undefined;
+  return isTooMuch
+    ? `pending commands would exceed the limit of ${options.maxUncommittedBytes} characters`
+    : undefined;
 }
 
 /** Starts a ballot if a command is waiting and the proposer is neither busy nor backing off. */
@@ -51,7 +53,7 @@ export function proposeNext(basic: BasicPaxosState): void {
   const begun = { slot, ballot, promises: new Map(), value: null, accepted: new Set<string>(), askedAt: now };
   basic.attempt = begun;
   basic.seen = ballot;
-  const reason = waiting.size === 1 ? '1 command waits' : `${waiting.size} commands wait`;
+  const reason = waiting.size === 1 ? '1 command is waiting' : `${waiting.size} commands are waiting`;
   basic.out.transitions.push({ kind: 'ballot', stage: 'begun', slot, ballot, reason });
   ask(basic, begun);
   basic.rules.keepOwnBallot(basic, slot, ballot);
@@ -89,7 +91,12 @@ export function handlePromise(basic: BasicPaxosState, message: Promised): void {
   const { from: acceptor, type, term: ballot, body } = message;
   if (attempt === null || attempt.value !== null) return;
   if (!basic.rules.countsPromise(attempt, message)) {
-    refuse(basic, type, acceptor, `ballot ${ballot} is over, this is ${attempt.ballot}`);
+    refuse(
+      basic,
+      type,
+      acceptor,
+      `the promise is for ballot ${formatBallot(ballot)}, but the current ballot is ${formatBallot(attempt.ballot)}`,
+    );
     return;
   }
   attempt.promises.set(acceptor, body.entries[0] ?? null);
@@ -104,7 +111,7 @@ function propose(basic: BasicPaxosState, attempt: Attempt): void {
   const safe = basic.rules.safeValue(reported);
   const value = safe === undefined ? ownValue(basic, attempt) : withoutBallot(safe);
   if (value === undefined) {
-    end(basic, 'the command that it was for is chosen');
+    end(basic, 'its command has already been chosen');
     return;
   }
   attempt.value = value;
@@ -125,10 +132,15 @@ function ownValue({ waiting }: BasicPaxosState, { slot, ballot }: Attempt): Entr
 function whyThisValue({ promises }: Attempt, safe: AcceptedEntry | undefined): Reason {
   if (safe === undefined) {
     const asked = [...promises.keys()].sort().join(', ');
-    return { reason: `its own: nobody of ${asked} has accepted any`, reasonCode: 'own-value' };
+    return {
+      reason: `its own value, because none of ${asked} has accepted a value`,
+      reasonCode: 'own-value',
+    };
   }
   const tellers = [...promises].filter(([, entry]) => entry?.ballot === safe.ballot).map(([node]) => node);
-  return { reason: `that of ballot ${safe.ballot}, which ${tellers.sort().join(' and ')} accepted` };
+  return {
+    reason: `the value that ${tellers.sort().join(' and ')} accepted in ballot ${formatBallot(safe.ballot)}`,
+  };
 }
 
 /** Counts an acceptance: the proposer's own once it is on disk, or one reported by another acceptor. */
@@ -139,7 +151,7 @@ export function countAccepted(basic: BasicPaxosState, node: string, ballot: Term
   accepted.add(node);
   if (accepted.size < quorums.accept) return;
   const held = log.at(slot);
-  invariant(held?.ballot === ballot, 'a proposer holds what it proposes until it is outbid');
+  invariant(held?.ballot === ballot, 'a proposer keeps its proposed value until it is preempted');
   const reason = `accepted by ${[...accepted].sort().join(', ')}`;
   basic.out.transitions.push({ kind: 'ballot', stage: 'chosen', slot, ballot, reason });
   basic.attempt = null;
@@ -161,7 +173,12 @@ export function handleReject(basic: BasicPaxosState, { from, term, body }: Rejec
   const { what, promised, reason } = body;
   basic.seen = Math.max(basic.seen, promised);
   if (promised > term)
-    outbid(basic, attempt, promised, `${from} has promised it to ${proposerOf(promised) ?? 'somebody'}`);
+    outbid(
+      basic,
+      attempt,
+      promised,
+      `${from} has promised a higher ballot to ${proposerOf(promised) ?? 'another node'}`,
+    );
   else refuse(basic, what, from, reason);
 }
 
@@ -205,7 +222,7 @@ export function noteSkipped(basic: BasicPaxosState): void {
   for (const [id, { proposed }] of basic.waiting) {
     if (!proposed) continue;
     drop(basic, id);
-    const reason = 'it was proposed, and a snapshot stands for the slot now';
+    const reason = 'the command was proposed, but its slot is now covered by a snapshot';
     basic.out.replies.push({ kind: 'uncertain', id, reason });
   }
   endIfChosen(basic);
@@ -221,7 +238,8 @@ function drop(basic: BasicPaxosState, id: string): void {
 
 function endIfChosen(basic: BasicPaxosState): void {
   const { attempt, log } = basic;
-  if (attempt !== null && attempt.slot <= log.chosenTo) end(basic, `slot ${attempt.slot} is chosen`);
+  if (attempt !== null && attempt.slot <= log.chosenTo)
+    end(basic, `slot ${attempt.slot} has already been chosen`);
 }
 
 function end(basic: BasicPaxosState, reason: string): void {

@@ -74,7 +74,7 @@ class BasicPaxos implements WatchedReplica {
 
   step(input: Input, now: Milliseconds): Effects {
     const basic = this.#basic;
-    invariant(now >= basic.now, "a node's clock never decreases between two steps");
+    invariant(now >= basic.now, "a node's clock never goes backwards between two steps");
     basic.now = now;
     dispatch(basic, input);
     proposeNext(basic);
@@ -109,7 +109,13 @@ function initialState(config: BasicPaxosConfig): BasicPaxosState {
   basic.role = mayVote(basic) ? 'proposer' : 'learner';
   const { role: to, promise: term } = basic;
   if (to === 'proposer')
-    basic.out.transitions.push({ kind: 'role', from: 'follower', to, term, reason: 'every node proposes' });
+    basic.out.transitions.push({
+      kind: 'role',
+      from: 'follower',
+      to,
+      term,
+      reason: 'every voter is a proposer in basic Paxos',
+    });
   extendPrefix(basic);
   return basic;
 }
@@ -192,7 +198,7 @@ function onPersisted(basic: BasicPaxosState, id: number): void {
 }
 
 function refuseReads(basic: BasicPaxosState, reads: readonly ReadRequest[]): void {
-  const reason = 'nobody leads who could confirm a read: read through the log';
+  const reason = 'basic Paxos has no leader to confirm a read: read through the log instead';
   for (const { id } of reads) basic.out.replies.push({ kind: 'refused', id, reason });
   refuse(basic, 'read', basic.id, reason);
 }
@@ -226,6 +232,6 @@ function handle(basic: BasicPaxosState, message: PaxosMessage): void {
     case 'InstallSnapshotReply':
       return handleInstallSnapshotReply(basic, message);
     default:
-      return refuse(basic, message.type, message.from, 'nobody leads in basic Paxos');
+      return refuse(basic, message.type, message.from, 'basic Paxos has no leader');
   }
 }
