@@ -1,20 +1,20 @@
 import { decodeCommand, isBadCommand, type KeyCommand } from './command.ts';
 
-/** What a client is told. */
+/** The result of a command, as returned to the client. */
 export interface KeyResult {
   readonly ok: boolean;
-  /** What the key holds afterwards; null when it holds nothing. */
+  /** The key's value after the command, or null if the key does not exist. */
   readonly value: string | null;
   /**
    * Why the command failed; present exactly when `ok` is false. Sessions store this text in snapshots, so do not reword it: that would change
    * the size of snapshots, and with it how stored schedules replay.
    */
   readonly reason?: string;
-  /** Not `ok`, but perhaps it took effect before: nobody remembers. */
+  /** Set if the command failed but may have been applied earlier. The session no longer remembers it. */
   readonly uncertain?: true;
 }
 
-/** A key's new value; null removes it. */
+/** A key's new value. Null deletes the key. */
 export interface KeyWrite {
   readonly key: string;
   readonly value: string | null;
@@ -22,13 +22,16 @@ export interface KeyWrite {
 
 export interface Outcome {
   readonly result: KeyResult;
-  /** To be stored in one transaction with the applied index. */
+  /** The writes to store in the same transaction as the applied index. */
   readonly writes: readonly KeyWrite[];
 }
 
 const NO_WRITES: readonly KeyWrite[] = [];
 
-/** Runs one command against the store that `read` looks into. Depends on nothing else, so every replica comes to the same. */
+/**
+ * Executes one command against the store that `read` provides. It is deterministic, so every replica gets the
+ * same result.
+ */
 export function applyCommand(read: (key: string) => string | undefined, command: KeyCommand): Outcome {
   const { key } = command;
   switch (command.op) {
@@ -47,7 +50,10 @@ export function applyCommand(read: (key: string) => string | undefined, command:
   }
 }
 
-/** Runs the command that a log entry carries as text. A text that is no command changes nothing and says so. */
+/**
+ * Decodes and executes the command text of a log entry. Invalid text changes nothing and returns an error
+ * result.
+ */
 export function applyText(read: (key: string) => string | undefined, text: string): Outcome {
   const command = decodeCommand(text);
   if (isBadCommand(command))

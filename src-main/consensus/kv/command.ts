@@ -1,34 +1,44 @@
-/** The commands of the replicated key-value store and their text, which is what a log entry carries as `data`. */
+/** The commands of the replicated key-value store, and their text encoding in a log entry's `data`. */
 
 export type KeyCommand =
   | { readonly op: 'put'; readonly key: string; readonly value: string }
   | { readonly op: 'get'; readonly key: string }
   | { readonly op: 'delete'; readonly key: string }
-  /** Puts `value` if the key holds `expected`; without `expected`, if the key holds nothing. */
+  /**
+   * Compare-and-set: writes `value` if the key's value is `expected`. Without `expected`, it writes only if
+   * the key does not exist.
+   */
   | { readonly op: 'cas'; readonly key: string; readonly value: string; readonly expected?: string };
 
-/** A text that is no command, and why. */
+/** The error for text that is not a valid command. */
 export interface BadCommand {
   readonly error: string;
 }
 
-/** In characters. */
+/** The maximum key length in characters. */
 export const KEY_LENGTH_MAX = 256;
-/** In characters. */
+/** The maximum value length in characters. */
 export const VALUE_LENGTH_MAX = 64 * 1024;
 
 const DESCRIBED_LENGTH_MAX = 40;
-/** A put whose key and value are printable ASCII without escapes: it needs no parser, and its value is not copied. */
+/**
+ * Matches a put whose key and value are printable ASCII without escapes. This fast path avoids parsing JSON
+ * and copying the value.
+ */
 const PLAIN_PUT = /^\{"op":"put","key":"([ !#-[\]-~]*)","value":"([ !#-[\]-~]*)"\}$/;
 
-/** @throws RangeError when key or value is missing or too long: such a command must not enter the log */
+/**
+ * Encodes a command for a log entry.
+ *
+ * @throws RangeError if the key or value is missing or too long. Such a command must not enter the log.
+ */
 export function encodeCommand(command: KeyCommand): string {
   const checked = readCommand(command);
   if (isBadCommand(checked)) throw new RangeError(checked.error);
   return JSON.stringify(checked);
 }
 
-/** Never throws: what stands in the log must be dealt with by every replica in the same way. */
+/** Decodes a command. It never throws, because every replica must handle any log entry in the same way. */
 export function decodeCommand(text: string): KeyCommand | BadCommand {
   const put = PLAIN_PUT.exec(text);
   if (put !== null) return readCommand({ op: 'put', key: put[1], value: put[2] });
@@ -46,7 +56,10 @@ export function isBadCommand(command: KeyCommand | BadCommand): command is BadCo
   return 'error' in command;
 }
 
-/** One line for a trace: `put lamp on`. The empty text is the protocol's own entry. */
+/**
+ * Describes a command in one line, such as `put lamp on`. Empty text is a no-op entry created by the
+ * protocol.
+ */
 export function describeCommand(text: string): string {
   if (text === '') return 'no-op';
   const command = decodeCommand(text);

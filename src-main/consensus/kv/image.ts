@@ -1,11 +1,14 @@
-/** The image of a store that a snapshot is made of: one line of format and checksum, then JSON. The same state gives the same bytes. */
+/**
+ * The snapshot image of a store: a header line with the format and checksum, followed by JSON. The same state
+ * always produces the same bytes.
+ */
 import type { LogIndex } from '../replica.ts';
 import type { Remembered, Session } from './sessions.ts';
 
 export interface Image {
   readonly applied: LogIndex;
   readonly pairs: Iterable<readonly [key: string, value: string]>;
-  /** In the order of their last use. */
+  /** Ordered by last use. */
   readonly sessions: Iterable<Session>;
 }
 
@@ -24,7 +27,7 @@ export function encodeImage({ applied, pairs, sessions }: Image): Uint8Array {
   return new TextEncoder().encode(`${FORMAT} ${checksum(body)}\n${body}`);
 }
 
-/** The image that the parts make together, or in one sentence why they make none. */
+/** Decodes an image from its chunks. Returns an error message if they do not form a valid image. */
 export function decodeImage(parts: readonly Uint8Array[]): Image | string {
   const text = decodeText(parts);
   const line = text.indexOf('\n');

@@ -1,31 +1,40 @@
 /**
- * Client sessions (§8; dissertation §6.3): what each client's latest operations gave, so that an operation which comes twice is
- * applied once. Part of the replicated state: every replica comes to the same sessions, in the same order.
+ * Client sessions (Raft §8; dissertation §6.3). A session caches the results of a client's latest operations,
+ * so that a retried operation is applied only once. Sessions are part of the replicated state: every replica
+ * has the same sessions in the same order.
  */
 import type { LogIndex, OperationId } from '../replica.ts';
 import type { KeyResult } from './apply.ts';
 import { decodeCommand, isBadCommand } from './command.ts';
 
-/** Operations remembered of each client. */
+/** The number of operations remembered per client. */
 export const SESSION_OPERATIONS_MAX = 64;
-/** Clients remembered; of more, whoever was applied longest ago is forgotten. */
+/** The maximum number of sessions. Beyond it, the least recently used session is evicted. */
 export const SESSIONS_MAX = 65_536;
 
-/** What an operation gave; null: what its command says, so that values are not held twice. */
+/**
+ * The cached result of an operation. Null means that the result follows from the command, which avoids
+ * storing values twice.
+ */
 export type Remembered = KeyResult | null;
 
 export interface Session {
   readonly client: string;
-  /** Where the client's latest command was applied. No two sessions share it, and it orders them. */
+  /**
+   * The log index of the client's latest command. It is unique per session and defines the eviction order.
+   */
   readonly usedAt: LogIndex;
-  /** Operations up to this number are not remembered any more. */
+  /** The results of operations up to this number have been discarded. */
   readonly forgotten: number;
-  /** Ascending, with what each gave at the same place of `results`. */
+  /** Operation numbers in ascending order. `results` holds the result of each at the same position. */
   readonly numbers: readonly number[];
   readonly results: readonly Remembered[];
 }
 
-/** The lists begin with `dropped` operations that are forgotten already: cutting them off one by one would move all others each time. */
+/**
+ * A mutable session. The first `dropped` items of its lists are already discarded. They are removed in
+ * batches, because removing each one would shift the whole list.
+ */
 interface Held extends Session {
   usedAt: LogIndex;
   forgotten: number;
@@ -34,7 +43,10 @@ interface Held extends Session {
   readonly results: Remembered[];
 }
 
-/** The client and number of `c3/17`; undefined for an id of another form, which has no session. */
+/**
+ * Splits an id such as `c3/17` into client and number. Returns undefined for any other format, and such
+ * operations have no session.
+ */
 export function parseOperation(
   id: OperationId,
 ): { readonly client: string; readonly number: number } | undefined {
@@ -46,7 +58,10 @@ export function parseOperation(
 
 export class Sessions {
   readonly #byClient = new Map<string, Held>();
-  /** The map is in the order of last use. Keeping that costs every operation, so it begins when the first client must be forgotten. */
+  /**
+   * True once the map is kept in least-recently-used order. That slows down every operation, so it starts
+   * only with the first eviction.
+   */
   #keepsOrder = false;
   readonly #clientsMax: number;
 
@@ -54,7 +69,7 @@ export class Sessions {
     this.#clientsMax = clientsMax;
   }
 
-  /** In the order of their last use, oldest first. */
+  /** All sessions, least recently used first. */
   get all(): Iterable<Session> {
     return byLastUse(this.#byClient.values()).map(sessionOf);
   }
@@ -64,12 +79,12 @@ export class Sessions {
     return held === undefined ? undefined : sessionOf(held);
   }
 
-  /** What the operation gave when it was applied before; undefined if it was not. */
+  /** Returns the cached result if the operation was applied before, and otherwise undefined. */
   recall(client: string, number: number, text: string): KeyResult | undefined {
     const session = this.#byClient.get(client);
     if (session === undefined) return undefined;
     const { numbers, results, forgotten, dropped } = session;
-    // From the end: a retry is mostly of the latest.
+    // Search from the end, because a retry usually repeats the latest operation.
     for (let at = numbers.length - 1; at >= dropped; at--) {
       const held = numbers[at]!;
       if (held === number) return results[at] ?? asCommanded(text);
@@ -81,8 +96,10 @@ export class Sessions {
   }
 
   /**
-   * @param result null when it is what the command itself says
-   * @returns the client that was forgotten to make room, if one was
+   * Caches the result of an operation.
+   *
+   * @param result Null if the result follows from the command itself.
+   * @returns The client whose session was evicted to make room, if any.
    */
   remember(client: string, number: number, result: Remembered, index: LogIndex): string | undefined {
     const session = this.#touch(client, index);
@@ -100,12 +117,12 @@ export class Sessions {
     return this.#byClient.size > this.#clientsMax ? this.#forgetOldest() : undefined;
   }
 
-  /** A command of the client was looked at again. */
+  /** Marks a client's session as used at `index`, for example by a retried command. */
   touch(client: string, index: LogIndex): void {
     this.#touch(client, index);
   }
 
-  /** Takes over sessions in any order. */
+  /** Replaces all sessions. They may be given in any order. */
   load(sessions: Iterable<Session>): void {
     this.#byClient.clear();
     for (const session of byLastUse(sessions)) {
@@ -156,7 +173,10 @@ function byLastUse<S extends Session>(sessions: Iterable<S>): S[] {
   return [...sessions].sort((left, right) => left.usedAt - right.usedAt);
 }
 
-/** What a command gives when it takes effect; a get that is repeated found nothing, unless its result was kept. */
+/**
+ * Derives the result of a successful command from its text. For a get without a cached result, this means
+ * that the key did not exist.
+ */
 function asCommanded(text: string): KeyResult {
   const command = decodeCommand(text);
   if (isBadCommand(command)) return { ok: false, value: null, reason: command.error };

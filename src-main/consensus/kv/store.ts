@@ -7,15 +7,15 @@ import type { Image } from './image.ts';
 import { parseOperation, Sessions } from './sessions.ts';
 import type { Session } from './sessions.ts';
 
-/** What running one entry gave and changed. */
+/** The result and the changes of applying one entry. */
 export interface AppliedEntry {
   readonly result: KeyResult;
-  /** The session had applied this operation before: nothing changed, and `result` is what it gave then. */
+  /** Set if the operation is a duplicate. Nothing changed, and `result` is the original result. */
   readonly repeated?: true;
   readonly writes: readonly KeyWrite[];
   /** The client whose session changed. */
   readonly client?: string;
-  /** The client that was forgotten to make room. */
+  /** The client whose session was evicted to make room. */
   readonly forgotten?: string;
 }
 
@@ -23,8 +23,8 @@ const NO_WRITES: readonly KeyWrite[] = [];
 const NOTHING: AppliedEntry = { result: { ok: true, value: null }, writes: NO_WRITES };
 
 /**
- * The replicated state machine in memory: pairs, client sessions and the applied index. A node keeps it on disk beside, the
- * simulation does not; both run this one.
+ * The replicated state machine in memory: key-value pairs, client sessions and the applied index. Real nodes
+ * and the simulation both run it, but only real nodes also store it on disk.
  */
 export class KeyValueStore {
   readonly #pairs = new Map<string, string>();
@@ -33,7 +33,7 @@ export class KeyValueStore {
   readonly #get = (key: string): string | undefined => this.#pairs.get(key);
   #applied: LogIndex = 0;
 
-  /** `sessions` off: an operation that comes twice is applied twice. */
+  /** If `sessions` is false, a retried operation is applied again. */
   constructor(sessions = true) {
     this.#withSessions = sessions;
   }
@@ -46,7 +46,7 @@ export class KeyValueStore {
     return this.#pairs;
   }
 
-  /** In the order of their last use. */
+  /** All sessions, least recently used first. */
   get sessions(): Iterable<Session> {
     return this.#sessions.all;
   }
@@ -68,13 +68,13 @@ export class KeyValueStore {
       return { result: before, repeated: true, writes: NO_WRITES, client };
     }
     const { result, writes } = this.#run(data);
-    // A write that took effect gives what its command says, and so does a get that found nothing.
+    // The result of a successful write, or of a get for a missing key, can be derived from the command.
     const asCommanded = result.ok && (writes.length > 0 || result.value === null);
     const forgotten = this.#sessions.remember(client, number, asCommanded ? null : result, index);
     return forgotten === undefined ? { result, writes, client } : { result, writes, client, forgotten };
   }
 
-  /** Answers a get from the state as it stands. */
+  /** Serves a get from the current local state. */
   read(data: string): KeyResult {
     const { result, writes } = applyText(this.#get, data);
     return writes.length === 0
@@ -82,12 +82,15 @@ export class KeyValueStore {
       : { ok: false, value: null, reason: 'only a get can be answered without agreement' };
   }
 
-  /** The state as bytes, the same on every replica that has applied as much. */
+  /** Serializes the state. All replicas with the same applied index produce the same bytes. */
   image(): Uint8Array {
     return encodeImage({ applied: this.#applied, pairs: this.#pairs, sessions: this.#sessions.all });
   }
 
-  /** Replaces the state by that of an image. @returns in one sentence why the bytes are none; nothing has changed then */
+  /**
+   * Replaces the state with a snapshot image. If the image is invalid, it returns an error message and
+   * changes nothing.
+   */
   restore(parts: readonly Uint8Array[]): string | undefined {
     const image = decodeImage(parts);
     if (typeof image === 'string') return image;
@@ -95,7 +98,7 @@ export class KeyValueStore {
     return undefined;
   }
 
-  /** Takes over a state from elsewhere; sessions may come in any order. */
+  /** Replaces the state with a decoded image. Its sessions may be in any order. */
   load({ applied, pairs, sessions }: Image): void {
     this.#pairs.clear();
     for (const [key, value] of pairs) this.#pairs.set(key, value);

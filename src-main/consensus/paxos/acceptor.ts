@@ -1,6 +1,6 @@
 /**
- * The acceptor (Paxos Made Simple §2.2), for all slots of the log at once: one promise holds for every slot. It answers when what it
- * says is on its disk.
+ * The Multi-Paxos acceptor (Paxos Made Simple §2.2). One promise covers every slot of the log. The acceptor
+ * replies only after its state is on disk.
  */
 import type { Entry, LogIndex, Message, Term } from '../replica.ts';
 import { weightOf } from '../entry-weight.ts';
@@ -20,7 +20,7 @@ import { followLeader, raisePromise } from './roles.ts';
 import { acceptedEntry } from './slots.ts';
 import { resetElectionTimer, type PaxosState } from './state.ts';
 
-/** Phase 1b: promises to accept nothing of an earlier ballot any more, and tells what it has accepted. */
+/** Phase 1b: promises not to accept lower ballots, and reports the values that it has accepted. */
 export function handlePrepare(paxos: PaxosState, message: Prepare): void {
   const { id, promise } = paxos;
   const { from: proposer, term: ballot, body } = message;
@@ -38,7 +38,8 @@ export function handlePrepare(paxos: PaxosState, message: Prepare): void {
       reason: `above ballot ${promise}`,
     });
   }
-  // Also for a further part of the same promise: it takes as long as it takes, and nobody shall outbid the proposer meanwhile.
+  // Reset the timer for every part of a multi-part promise, so that this node does not preempt the proposer
+  // during a long transfer.
   resetElectionTimer(paxos, ballot === promise);
   const report = paxos.rules.report(paxos, body.from);
   paxos.rules.sendPromise(paxos, { type: 'Promise', from: id, to: proposer, term: ballot, body: report });
@@ -50,7 +51,10 @@ function refusalOfPrepare(paxos: PaxosState, { term: ballot }: Prepare): string 
   return ballot === paxos.promise ? undefined : loyalty(paxos);
 }
 
-/** Why it stays with the leader that it heard from; undefined where it does not (Raft dissertation §4.2.3). */
+/**
+ * Leader stickiness: returns the reason to reject a Prepare because a leader is active, or undefined (Raft
+ * dissertation §4.2.3).
+ */
 function loyalty(paxos: PaxosState): string | undefined {
   if (!paxos.options.checkQuorum) return undefined;
   if (paxos.role === 'leader') return `${paxos.id} leads ballot ${paxos.promise}`;
@@ -58,12 +62,18 @@ function loyalty(paxos: PaxosState): string | undefined {
   return `loyal to ${paxos.leader ?? 'a leader'}, heard ${Math.round(paxos.now - paxos.leaderHeardAt)} ms ago`;
 }
 
-/** Within the shortest election timeout: that long a lease may rest on this replica. */
+/**
+ * True if a leader was heard from within the minimum election timeout. During that time, the leader's lease
+ * may depend on this replica.
+ */
 export function hearsLeader({ now, leaderHeardAt, options }: PaxosState): boolean {
   return now - leaderHeardAt < options.electionTimeoutMs.min;
 }
 
-/** What was accepted from a slot on, as much as fits into a message, and up to where all is chosen. */
+/**
+ * Builds the body of a Promise: the values accepted from slot `from` onwards, up to the message size limit,
+ * and the end of the chosen prefix.
+ */
 export function reportFrom({ log, options }: PaxosState, from: LogIndex): PromiseBody {
   const entries: AcceptedEntry[] = [];
   let weight = 0;
@@ -78,7 +88,7 @@ export function reportFrom({ log, options }: PaxosState, from: LogIndex): Promis
   return { from, entries, chosenTo: log.chosenTo };
 }
 
-/** Phase 2b: accepts what is proposed, unless it has promised not to. */
+/** Phase 2b: accepts the proposed values, unless the acceptor has promised a higher ballot. */
 export function handleAccept(paxos: PaxosState, message: Accept): void {
   if (!paxos.rules.obeys(paxos, message)) return;
   const { from: proposer, term: ballot, body } = message;
@@ -89,7 +99,7 @@ export function handleAccept(paxos: PaxosState, message: Accept): void {
   hearChosen(paxos, proposer, ballot, body.chosenTo);
 }
 
-/** A leader keeps its followers by them; for promises they count like an Accept of nothing. */
+/** Handles a leader's heartbeat. It is checked against the promise like an Accept with no values. */
 export function handleHeartbeat(paxos: PaxosState, message: Heartbeat): void {
   if (!paxos.rules.obeys(paxos, message)) return;
   const { id } = paxos;
@@ -100,7 +110,10 @@ export function handleHeartbeat(paxos: PaxosState, message: Heartbeat): void {
   hearChosen(paxos, leader, ballot, chosenTo);
 }
 
-/** A ballot that is not below the promise is obeyed, and becomes the promise. @returns false where it is below, and was refused */
+/**
+ * Checks an Accept or Heartbeat against the promise. A lower ballot is rejected, and the function returns
+ * false. Otherwise, the node follows the sender and raises its promise to that ballot.
+ */
 export function obey(paxos: PaxosState, message: Accept | Heartbeat): boolean {
   const { from, type, term: ballot } = message;
   if (ballot < paxos.promise) {
@@ -111,7 +124,10 @@ export function obey(paxos: PaxosState, message: Accept | Heartbeat): boolean {
   return true;
 }
 
-/** Writes the values, in a ballot that is not below the promise. @returns the slots that it holds in this ballot now */
+/**
+ * Stores accepted values. `ballot` must not be lower than the promise. Returns the slots that are now
+ * accepted in this ballot.
+ */
 export function accept(paxos: PaxosState, entries: readonly Entry[], ballot: Term): LogIndex[] {
   const { log, options } = paxos;
   const held: LogIndex[] = [];
@@ -126,17 +142,17 @@ export function accept(paxos: PaxosState, entries: readonly Entry[], ballot: Ter
     fresh.push(entry);
   }
   sayAccepted(paxos, fresh, ballot);
-  // Where everybody counts, the others' answers may have come first.
+  // When every node counts acceptances, the other acceptors' replies may have arrived first.
   if (options.learning === 'everybody') for (const { index } of fresh) decide(paxos, index);
   extendPrefix(paxos);
   return held;
 }
 
-/** To the proposer, or to everybody who wants to know what is chosen. */
+/** Sends Accepted to the proposer, or to all other nodes if `learning` is `everybody`. */
 function answer(paxos: PaxosState, message: Accept, held: readonly LogIndex[]): void {
   const { id, log, options } = paxos;
   const { from: proposer, term: ballot, body } = message;
-  // Compacted slots are chosen: the proposer must learn them.
+  // Compacted slots are already chosen, so the proposer needs to catch up on them.
   const isCompacted = (body.entries[0]?.index ?? Infinity) <= log.start.index;
   const chosen = isCompacted ? { chosenTo: log.chosenTo } : undefined;
   const told = { slots: rangesOf(held), round: body.round, ...chosen };
@@ -144,7 +160,7 @@ function answer(paxos: PaxosState, message: Accept, held: readonly LogIndex[]): 
     paxos.rules.sendAccepted(paxos, { type: 'Accepted', from: id, to, term: ballot, body: told });
 }
 
-/** Tells the proposer which promise stands in its way. */
+/** Sends the proposer a Reject that includes the promised ballot. */
 function reject(paxos: PaxosState, { from: to, type, term }: Message, reason: string): void {
   refuse(paxos, type, to, reason);
   const body = { what: type, promised: paxos.promise, reason };

@@ -1,20 +1,27 @@
-/** Ballots: a round and the node that began it in one integer, so that no two nodes share one. 502 is round 5 of n2. */
+/**
+ * A ballot encodes a round and its proposer in one integer, so no two nodes ever use the same ballot. For
+ * example, 502 is round 5 of n2, shown as `5.n2`.
+ */
 import type { NodeId, Term } from '../replica.ts';
 
 const NODES_MAX = 100;
 
-/** The first ballot of the node's own above everything seen. */
+/** Returns the node's lowest ballot that is higher than `seen`. */
 export function ballotAbove(seen: Term, node: NodeId): Term {
   const own = Math.max(1, Math.floor(seen / NODES_MAX)) * NODES_MAX + numberOf(node);
   return own > seen ? own : own + NODES_MAX;
 }
 
-/** The node that the ballot belongs to; null before the first one. */
+/** Returns the node that owns the ballot, or null for ballot 0. */
 export function proposerOf(ballot: Term): NodeId | null {
   return ballot === 0 ? null : `n${ballot % NODES_MAX}`;
 }
 
-/** @throws RangeError for a node whose name would not fit into a ballot */
+/**
+ * Returns the number in a node's name.
+ *
+ * @throws RangeError if the name cannot be encoded in a ballot.
+ */
 export function numberOf(node: NodeId): number {
   const number = Number(/^n([1-9]\d?)$/.exec(node)?.[1]);
   if (!(number > 0))

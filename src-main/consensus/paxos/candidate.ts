@@ -1,6 +1,7 @@
 /**
- * Phase 1 as the proposer sees it (Paxos Made Simple §2.2, §3): one Prepare for all slots behind the chosen prefix. Any server may win,
- * also one that lacks much: it learns what is chosen, and takes over what may be.
+ * The proposer's side of phase 1 (Paxos Made Simple §2.2, §3). One Prepare covers all slots after the chosen
+ * prefix. Any node can win, even a lagging one: it catches up on chosen values and adopts those that may have
+ * been chosen.
  */
 import { reasonFields, type Reason } from '../reasons.ts';
 import type { Entry, LogIndex, NodeId } from '../replica.ts';
@@ -15,7 +16,10 @@ import { acceptedEntry } from './slots.ts';
 import { changeLeader, changeRole, outbid } from './roles.ts';
 import { resetElectionTimer, type PaxosState, type Report } from './state.ts';
 
-/** Begins a ballot of its own. It is on disk before anybody is asked, so that no restart uses it twice. */
+/**
+ * Starts a new ballot. The ballot is persisted before any Prepare is sent, so that it is never reused after a
+ * restart.
+ */
 export function stand(paxos: PaxosState, why: string | Reason): void {
   if (!mayVote(paxos)) {
     refuse(paxos, 'campaign', paxos.id, whyNoVote(paxos));
@@ -39,7 +43,10 @@ export function stand(paxos: PaxosState, why: string | Reason): void {
   paxos.rules.keepOwnBallot(paxos);
 }
 
-/** Its own promise is on disk. What it has accepted itself is in its log. */
+/**
+ * Counts the candidate's own promise once it is on disk. Its report is empty because its accepted values are
+ * already in its log.
+ */
 export function countOwnPromise(paxos: PaxosState): void {
   if (paxos.role !== 'candidate') return;
   paxos.reports.set(paxos.id, { entries: new Map(), chosenTo: 0, next: null });
@@ -58,7 +65,8 @@ export function handlePromise(paxos: PaxosState, message: Promised): void {
   if (report.next !== body.from) return;
   paxos.reports.set(acceptor, report);
   take(paxos, report, message);
-  // Each part puts the next attempt off: a promise that takes longer than a timeout would else be outbid for ever.
+  // Each part postpones the next election. Otherwise, a promise that takes longer than the election timeout
+  // would never complete.
   resetElectionTimer(paxos, true);
   if (paxos.role !== 'candidate') return;
   if (report.next === null) {
@@ -75,8 +83,9 @@ function newReport(from: LogIndex): Report {
 }
 
 /**
- * What an acceptor calls chosen in the same message is taken over at once, as chosen. For what it told in an earlier part it vouches no more:
- * meanwhile it may have been taught another value.
+ * Adds one part of a promise to the acceptor's report. Values are treated as chosen only if the same message
+ * says so. Values from earlier parts are not, because the acceptor may have learned a different value since
+ * then.
  */
 function take(paxos: PaxosState, report: Report, { from: acceptor, body }: Promised): void {
   const { entries, chosenTo, next = null } = body;
@@ -97,7 +106,10 @@ function completeReports({ reports }: PaxosState): [NodeId, Report][] {
   return [...reports].filter(([, { next }]) => next === null);
 }
 
-/** With a quorum of complete promises it leads, once it holds everything that any of them calls chosen. */
+/**
+ * Makes the candidate the leader once it has a quorum of complete promises and has caught up on every slot
+ * that they report as chosen.
+ */
 export function evaluate(paxos: PaxosState): void {
   const complete = completeReports(paxos);
   if (paxos.role !== 'candidate' || complete.length < paxos.quorums.prepare) return;
@@ -121,7 +133,10 @@ export function evaluate(paxos: PaxosState): void {
     );
 }
 
-/** For each slot that may be chosen the value that must be proposed: that of the highest ballot, or a no-op where nobody accepted any. */
+/**
+ * Returns the value to propose in each undecided slot: the one with the highest ballot, or a no-op if no
+ * acceptor reported one.
+ */
 function openValues(paxos: PaxosState, complete: readonly [NodeId, Report][]): Entry[] {
   const { log, promise: ballot } = paxos;
   let last = log.lastIndex;
@@ -150,7 +165,7 @@ export function handleReject(paxos: PaxosState, { from, term, body }: Reject): v
   else if (paxos.role === 'candidate') sayTally(paxos, from, false);
 }
 
-/** By hand, whatever the timer says. */
+/** Starts a ballot on an operator's request, without waiting for the election timer. */
 export function campaignByHand(paxos: PaxosState): void {
   const refusal =
     paxos.role === 'leader' ? `${paxos.id} leads ballot ${paxos.promise} already` : promiseToLeader(paxos);
@@ -162,7 +177,10 @@ export function campaignByHand(paxos: PaxosState): void {
   stand(paxos, 'an operator asked for a ballot');
 }
 
-/** Why it may not leave its leader now, though an operator asks for it: a lease may rest on its patience (Raft dissertation §6.4.1). */
+/**
+ * Returns why the node must stay with its leader despite an operator's request, or undefined. The leader's
+ * lease may depend on this node (Raft dissertation §6.4.1).
+ */
 export function promiseToLeader(paxos: PaxosState): string | undefined {
   const { options, id, now, leaderHeardAt } = paxos;
   if (options.reads !== 'lease' || !hearsLeader(paxos)) return undefined;

@@ -1,14 +1,20 @@
-/** Counting acceptances: of the leader's own ballot, or, where everybody learns by counting, of any (Paxos Made Simple §2.3). */
+/**
+ * Counts acceptances for the leader's own ballot, or for any ballot if `learning` is `everybody` (Paxos Made
+ * Simple §2.3).
+ */
 import type { LogIndex, NodeId, Term } from '../replica.ts';
 import { extendPrefix, learnFrom, markChosen } from './learner.ts';
 import type { SlotRange } from './messages.ts';
 import type { PaxosState } from './state.ts';
 
-/** `node` has the slots on disk in `ballot`. Only answers for one ballot make a quorum. */
+/**
+ * Records that `node` has durably accepted the slots in `ballot`. Only acceptances from the same ballot form
+ * a quorum.
+ */
 export function countAccepted(paxos: PaxosState, [first, last]: SlotRange, ballot: Term, node: NodeId): void {
   const { log, tallies, configuration, options } = paxos;
   if (!configuration.voters.includes(node)) return;
-  // An answer may come before the Accept, but none is of a slot that no leader has opened.
+  // An Accepted can arrive before its Accept, but never for a slot beyond the leader's window.
   const end = Math.min(last, Math.max(log.lastIndex, log.chosenTo + options.windowSlots));
   for (let index = Math.max(first, log.chosenTo + 1); index <= end; index++) {
     let tally = tallies.get(index);
@@ -22,7 +28,7 @@ export function countAccepted(paxos: PaxosState, [first, last]: SlotRange, ballo
   }
 }
 
-/** Once a quorum has accepted a slot in the very ballot in which this node holds it, its value is chosen. */
+/** Marks a slot as chosen if a quorum has accepted it in the same ballot as this node's stored value. */
 export function decide(paxos: PaxosState, index: LogIndex): void {
   const tally = paxos.tallies.get(index);
   if (tally === undefined || tally.by.size < paxos.quorums.accept) return;
@@ -31,8 +37,8 @@ export function decide(paxos: PaxosState, index: LogIndex): void {
 }
 
 /**
- * The leader of `ballot` says that everything up to `chosenTo` is chosen. That vouches for what was accepted in this ballot, and for nothing
- * else: what is held from another one may be a value that lost.
+ * Handles the leader's announcement that all slots up to `chosenTo` are chosen. This confirms only values
+ * accepted in the leader's `ballot`, because a value from another ballot may not be the chosen one.
  */
 export function hearChosen(paxos: PaxosState, leader: NodeId, ballot: Term, chosenTo: LogIndex): void {
   const { log, rules } = paxos;
@@ -45,7 +51,7 @@ export function hearChosen(paxos: PaxosState, leader: NodeId, ballot: Term, chos
   if (log.chosenTo < chosenTo) learnFrom(paxos, leader);
 }
 
-/** The chosen prefix rose. */
+/** Discards the tallies of slots that are now in the chosen prefix. */
 export function forgetCounted({ tallies, log }: PaxosState): void {
   for (const slot of tallies.keys()) if (slot <= log.chosenTo) tallies.delete(slot);
 }

@@ -1,4 +1,7 @@
-/** What a replica with slots does for its host, whichever way it proposes: it reads messages, applies what is chosen, and tells how it stands. */
+/**
+ * The host-facing logic that both Paxos variants share: validating messages, returning chosen entries to
+ * apply, and reporting status.
+ */
 import { takeEffects } from '../decisions.ts';
 import { invariant } from '../invariant.ts';
 import type { Effects, Entry, LogIndex, MachineAnswer, Message } from '../replica.ts';
@@ -10,7 +13,10 @@ import { takePersist } from './persistence.ts';
 import { handleChunk } from './snapshot-sending.ts';
 import { handleKept, handleRefused, handleSaved, snapshotIfDue } from './snapshot.ts';
 
-/** The message as one of Paxos'; undefined for one that was refused. */
+/**
+ * Validates an incoming message. Returns undefined and records a rejection if it is not a valid Paxos
+ * message.
+ */
 export function readMessage(learner: LearnerState, unread: Message): PaxosMessage | undefined {
   const { from, to, type } = unread;
   if (to !== learner.id || from === learner.id) {
@@ -32,7 +38,10 @@ export function noteApplied(learner: LearnerState, index: LogIndex): void {
   snapshotIfDue(learner);
 }
 
-/** @returns whether a snapshot from another node has been installed, or was not wanted any more when it was whole */
+/**
+ * Handles a response from the state machine. Returns true if a received snapshot was stored, whether it was
+ * then installed or no longer needed.
+ */
 export function heedMachine(learner: LearnerState, answer: MachineAnswer): boolean {
   switch (answer.kind) {
     case 'snapshot-saved':
@@ -54,7 +63,7 @@ export function heedMachine(learner: LearnerState, answer: MachineAnswer): boole
   }
 }
 
-/** Everything that the step has come to. */
+/** Collects the effects of the current step. */
 export function effectsOf(learner: LearnerState): Effects {
   const apply = takeChosen(learner);
   const applyHash = apply.length === 0 ? 0 : learner.log.hashAt(learner.handedOut);
@@ -62,8 +71,9 @@ export function effectsOf(learner: LearnerState): Effects {
 }
 
 /**
- * Chosen entries not yet given out. They wait until they are on the own disk, so that a state machine is never ahead of the log it would be
- * restarted with, and for a snapshot that is to come before them.
+ * Returns the chosen entries that are ready to apply. An entry waits until it is on the local disk, so that
+ * the state machine is never ahead of the log after a restart. It also waits for any pending snapshot
+ * restore.
  */
 function takeChosen(learner: LearnerState): Entry[] {
   const { log, restoring } = learner;

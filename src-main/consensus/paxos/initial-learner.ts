@@ -1,4 +1,6 @@
-/** A replica with slots as it comes up: what its disk holds, and everything volatile as it begins. */
+/**
+ * Builds the initial state that both Paxos variants share, from the persisted rows and fresh volatile state.
+ */
 import { flawOfConfiguration } from '../configuration.ts';
 import { noDecisions } from '../decisions.ts';
 import type { ReplicaConfig } from '../protocol-record.ts';
@@ -9,12 +11,14 @@ import { quorumsAmong, type Quorums } from './options.ts';
 import { assertPromised, restoreReplica } from './restore.ts';
 import type { SlotLog } from './slots.ts';
 
-/** What each kind of Paxos has of its own. */
+/** The fields that each Paxos variant provides itself. */
 type Own = 'options' | 'rules' | 'proposer';
 
 /**
- * @throws RangeError when the configuration makes no sense
- * @throws Error that names the row when what was persisted is damaged
+ * Restores the shared Paxos state from a replica's persisted rows.
+ *
+ * @throws RangeError if the configuration is invalid.
+ * @throws Error that names the row if the persisted state is corrupt.
  */
 export function initialLearner(
   { id, applied, now, configuration, storageId, random, bug, rows }: ReplicaConfig<unknown, string>,
@@ -25,7 +29,7 @@ export function initialLearner(
     throw new RangeError(`The configuration that ${id} begins with is unsound: ${flaw}`);
   for (const voter of configuration.voters) numberOf(voter);
   const restored = restoreReplica(rows);
-  // A planted bug writes what a sound replica cannot.
+  // A planted bug may write state that a correct replica never would.
   if (bug === undefined) assertPromised(restored);
   const { promise, log, snapshot, chosenTo } = restored;
   markChosen(log, applied, Math.max(applied, chosenTo));
@@ -58,9 +62,10 @@ export function initialLearner(
 }
 
 /**
- * Up to `applied` it is the prefix at once; the rest is said, and handed out, with the first step.
+ * Marks restored slots as chosen. Slots up to `applied` join the prefix immediately. The rest are reported
+ * and applied in the first step.
  *
- * @throws Error when the log lacks what was applied, or known to be chosen
+ * @throws Error if the log lacks a slot that was applied or is known to be chosen.
  */
 function markChosen(log: SlotLog, applied: LogIndex, chosenTo: LogIndex): void {
   if (applied < log.start.index)

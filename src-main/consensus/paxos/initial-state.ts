@@ -1,4 +1,4 @@
-/** A replica of Multi-Paxos as it comes up: a follower. */
+/** Builds the initial state of a Multi-Paxos replica, which starts as a follower. */
 import type { ReplicaConfig } from '../protocol-record.ts';
 import { forgetCounted } from './counting.ts';
 import { initialLearner } from './initial-learner.ts';
@@ -10,7 +10,7 @@ import { rulesWith, type PaxosBug } from './planted-bugs.ts';
 import { heedTaught } from './roles.ts';
 import { resetElectionTimer, type PaxosState } from './state.ts';
 
-/** Options that are left out have their defaults. */
+/** The configuration of a new replica. Omitted options use their defaults. */
 export type PaxosConfig = ReplicaConfig<PaxosOptionsGiven, PaxosBug>;
 
 export function initialPaxos(config: PaxosConfig): PaxosState {
@@ -31,7 +31,8 @@ export function initialPaxos(config: PaxosConfig): PaxosState {
     deadline: undefined,
     electionTimeoutMs: 0,
     leader: null,
-    // A lease may rest on what this replica answered before it went down (Raft dissertation §6.4.1).
+    // A leader's lease may depend on a reply that this replica sent before it restarted (Raft dissertation
+    // §6.4.1).
     leaderHeardAt: options.reads === 'lease' && learner.promise > 0 ? now : -Infinity,
     tallies: new Map(),
     reports: new Map(),

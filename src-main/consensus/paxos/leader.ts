@@ -1,6 +1,6 @@
 /**
- * Phase 2 as the leader sees it (Paxos Made Simple §3): a value a slot, many slots at once. What an acceptor did not answer for within a
- * heartbeat goes out again.
+ * The leader's side of phase 2 (Paxos Made Simple §3). It proposes one value per slot, with many slots in
+ * flight. An Accept that is not acknowledged within a heartbeat interval is sent again.
  */
 import { weightOf } from '../entry-weight.ts';
 import { invariant } from '../invariant.ts';
@@ -15,7 +15,10 @@ import { askEarlyReads, noteRoundAnswered, noteRoundSent, updateLease } from './
 import { changeLeader, changeRole, stepDown } from './roles.ts';
 import type { PaxosState, Peer } from './state.ts';
 
-/** Takes the leadership of its ballot, and proposes `open`: one value for each slot that is not known to be chosen. */
+/**
+ * Makes the candidate the leader of its ballot and proposes `open`, which has one value for each slot that is
+ * not known to be chosen.
+ */
 export function lead(paxos: PaxosState, open: readonly Entry[], reason: string): void {
   invariant(paxos.role === 'candidate', 'only a candidate becomes leader');
   const { id, now, configuration } = paxos;
@@ -50,7 +53,7 @@ function takeOffice(paxos: PaxosState): void {
   paxos.openBytes = 0;
 }
 
-/** Accepts its own proposals first; it counts itself once they are on its disk. */
+/** Proposes entries by accepting them locally. The leader's own acceptance counts once it is on disk. */
 export function propose(paxos: PaxosState, entries: readonly Entry[]): void {
   if (entries.length === 0) return;
   const { id, promise: ballot, round, options } = paxos;
@@ -62,15 +65,16 @@ export function propose(paxos: PaxosState, entries: readonly Entry[]): void {
     paxos.rules.sendAccepted(paxos, { type: 'Accepted', from: id, to, term: ballot, body });
 }
 
-/** Sends each acceptor what it was never sent. */
+/** Sends each acceptor the slots that have not been sent to it yet. */
 export function sendFresh(paxos: PaxosState): void {
   for (const peer of paxos.peers.values()) sendOpen(paxos, peer, peer.next);
 }
 
 /**
- * Sends the open slots from `from` on that the acceptor has neither answered for nor been asked about, as far as its window allows.
+ * Sends a peer the undecided slots from `from` onwards that are neither acknowledged nor in flight, within
+ * the flow control limits.
  *
- * @returns whether anything was sent
+ * @returns True if any message was sent.
  */
 function sendOpen(paxos: PaxosState, peer: Peer, from: LogIndex): boolean {
   const { log, options, tallies, promise } = paxos;
@@ -106,7 +110,10 @@ function isPaused({ options }: PaxosState, { inFlight }: Peer): boolean {
   return inFlight.reduce((sum, { weight }) => sum + weight, 0) >= options.maxInflightBytes;
 }
 
-/** May leave before the leader's own write: its own acceptance counts only once it is durable. */
+/**
+ * Sends an Accept. It may go out before the leader's own write, because the leader counts its acceptance only
+ * once it is durable.
+ */
 function sendAccept(paxos: PaxosState, peer: Peer, entries: readonly Entry[], weight: number): void {
   const { id, promise: term, log, round, options, now } = paxos;
   const first = entries[0]!.index;
@@ -118,14 +125,17 @@ function sendAccept(paxos: PaxosState, peer: Peer, entries: readonly Entry[], we
   queue.push({ type: 'Accept', from: id, to: peer.id, term, body });
 }
 
-/** The heartbeat timer fired: everybody hears from the leader, and a leader without a quorum goes. */
+/**
+ * Handles the heartbeat timer: contacts every peer, or steps down if `checkQuorum` is on and the quorum is
+ * lost.
+ */
 export function heartbeat(paxos: PaxosState): void {
   armHeartbeat(paxos);
   if (!keepsQuorum(paxos)) return;
   const { options, now, log } = paxos;
   beginRound(paxos);
   for (const peer of paxos.peers.values()) {
-    // Without an answer for so long it is lost, or its answer is.
+    // After a heartbeat interval without a reply, assume that the Accept or its reply was lost.
     peer.inFlight = peer.inFlight.filter(({ at }) => now - at < options.heartbeatMs);
     if (!sendOpen(paxos, peer, log.chosenTo + 1)) sendHeartbeat(paxos, peer);
   }
@@ -133,7 +143,10 @@ export function heartbeat(paxos: PaxosState): void {
   updateLease(paxos, 'no quorum has answered in time');
 }
 
-/** @returns whether it still leads */
+/**
+ * Steps down if `checkQuorum` is on and no quorum was heard from recently. Returns true if the node is still
+ * the leader.
+ */
 function keepsQuorum(paxos: PaxosState): boolean {
   if (!paxos.options.checkQuorum) return true;
   const { min } = paxos.options.electionTimeoutMs;
@@ -155,7 +168,7 @@ function armHeartbeat(paxos: PaxosState): void {
   paxos.deadline = paxos.peers.size === 0 ? undefined : paxos.now + paxos.options.heartbeatMs;
 }
 
-/** Everybody is asked whether this is still their leader, without waiting for the timer. */
+/** Starts a heartbeat round immediately, to confirm leadership without waiting for the timer. */
 export function startRound(paxos: PaxosState): void {
   beginRound(paxos);
   for (const peer of paxos.peers.values()) sendHeartbeat(paxos, peer);
@@ -171,7 +184,7 @@ function sendHeartbeat({ id, promise: term, log, round, out }: PaxosState, { id:
   out.send.push({ type: 'Heartbeat', from: id, to, term, body: { chosenTo: log.chosenTo, round } });
 }
 
-/** Counts acceptances in the leader's own ballot, or, where everybody learns by counting, in any. */
+/** Counts acceptances for the leader's own ballot, or for any ballot if `learning` is `everybody`. */
 export function handleAccepted(paxos: PaxosState, { from: acceptor, term: ballot, body }: Accepted): void {
   const { slots, round, chosenTo = 0 } = body;
   const isAnswer = paxos.role === 'leader' && ballot === paxos.promise;
@@ -184,7 +197,8 @@ export function handleAccepted(paxos: PaxosState, { from: acceptor, term: ballot
   }
   for (const range of slots) countAccepted(paxos, range, ballot, acceptor);
   extendPrefix(paxos);
-  // An open slot that others have compacted is never accepted again: the leader learns it like anybody.
+  // An acceptor never accepts a slot that it has compacted, so the leader has to catch up on that slot like
+  // any other node.
   if (chosenTo > paxos.log.chosenTo) learnFrom(paxos, acceptor);
   if (peer !== undefined && paxos.role === 'leader') sendOpen(paxos, peer, peer.next);
 }
@@ -194,7 +208,7 @@ export function handleHeartbeatReply(paxos: PaxosState, { from, term, body }: He
   if (peer !== undefined && term === paxos.promise) noteHeard(paxos, peer, body.round);
 }
 
-/** It answered something that was sent in round `round`. */
+/** Records that the peer replied to a message from heartbeat round `round`. */
 function noteHeard(paxos: PaxosState, peer: Peer, round: number): void {
   peer.heardAt = paxos.now;
   if (round <= peer.answeredRound || round > paxos.round) return;
@@ -202,14 +216,17 @@ function noteHeard(paxos: PaxosState, peer: Peer, round: number): void {
   noteRoundAnswered(paxos);
 }
 
-/** The leader's chosen prefix rose from `from`: the window moves on, and reads that waited for it may be served. */
+/**
+ * Called when the leader's chosen prefix advances past `from`. Moves the window forward and resumes waiting
+ * reads.
+ */
 export function noteChosen(paxos: PaxosState, from: LogIndex): void {
   noteWeightChosen(paxos, from);
   askEarlyReads(paxos);
   proposeWaiting(paxos);
 }
 
-/** The same where a snapshot raised it. */
+/** Like {@link noteChosen}, but for a prefix that advanced because a snapshot was installed. */
 export function noteSkipped(paxos: PaxosState): void {
   paxos.nextSlot = Math.max(paxos.nextSlot, paxos.log.chosenTo + 1);
   weighOpen(paxos);

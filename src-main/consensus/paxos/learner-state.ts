@@ -1,6 +1,6 @@
 /**
- * The part of a replica that both kinds of Paxos have: its log of slots, what it learns of them and what it teaches. Who may propose, and for
- * which slots a promise holds, is none of its business.
+ * The state that both Paxos variants share: the slot log, learning and catch-up. It does not define which
+ * nodes may propose or which slots a promise covers.
  */
 import type { Decisions } from '../decisions.ts';
 import type { LogOptions } from '../log-options.ts';
@@ -21,17 +21,17 @@ import type { PaxosMessage } from './messages.ts';
 import type { Quorums } from './options.ts';
 import type { Slot, SlotLog } from './slots.ts';
 
-/** A write that the host has not yet reported durable. */
+/** A write that the host has not yet reported as durable. */
 export interface PendingPersist {
   readonly id: PersistId;
-  /** What it holds; a slot that was written anew since is another object. */
+  /** The slots in this write. A slot that was rewritten since then is a different object. */
   readonly slots: readonly Slot[];
-  /** The ballot of its own that it holds, 0 if it holds none. */
+  /** The node's own ballot if this write contains one, and otherwise 0. */
   readonly ownBallot: Term;
 }
 
 export interface PaxosMark extends SnapshotMark {
-  /** The highest ballot in which anything that it covers was accepted. */
+  /** The highest ballot in which any slot covered by the snapshot was accepted. */
   readonly ballot: Term;
 }
 
@@ -49,76 +49,79 @@ export type LearnerOptions = Pick<
   | 'snapshotKeepEntries'
   | 'snapshotChunkBytes'
 > & {
-  /** Slots are held only behind others that are. */
+  /** If true, a slot is stored only if the previous slot is present. */
   readonly acceptInOrder?: boolean;
 };
 
 export interface LearnerRules {
-  /** The last slot that a log may keep when a snapshot of `index` is saved or installed. */
+  /** Returns the last slot that the log keeps when a snapshot at `index` is saved or installed. */
   lastKeptBySnapshot(learner: LearnerState, index: LogIndex): LogIndex;
-  /** Whether a replica works on the disk that it is known by; a disk of which nobody says anything is taken at its word. */
+  /** True if the replica's disk is the one that the configuration expects, or if either id is unknown. */
   isOwnDisk(disk: StorageId | undefined, known: StorageId | undefined): boolean;
 }
 
 export interface LearnerState {
   readonly id: NodeId;
   readonly storageId: StorageId | undefined;
-  /** Replaced as a whole where somebody changes them in flight. */
+  /** The whole object is replaced when options change at runtime. */
   options: LearnerOptions;
   readonly rules: LearnerRules;
   readonly random: () => number;
-  /** That of the beginning: nobody joins or leaves. */
+  /** The initial configuration. Membership never changes in Paxos. */
   readonly configuration: Configuration;
   readonly quorums: Quorums;
-  /** Hears what is learned. */
+  /** Callbacks that notify the proposer of learned values. */
   readonly proposer: {
-    /** The chosen prefix rose from `from`. */
+    /** Called when the chosen prefix advances past `from`. */
     learned(from: LogIndex): void;
-    /** A value is taught that was accepted in `ballot`. */
+    /** Called when catch-up delivers a value that was accepted in `ballot`. */
     taught(ballot: Term, reason: string): void;
   };
 
   now: Milliseconds;
   role: Role;
 
-  // On disk
-  /** The highest ballot that was promised. */
+  // Persistent state
+  /** The highest promised ballot. */
   promise: Term;
   readonly log: SlotLog;
-  /** The newest snapshot whose mark is on disk, or on its way there. */
+  /** The latest snapshot whose metadata is on disk or being written. */
   snapshot: PaxosMark | null;
 
-  // In memory
-  /** The highest ballot heard of. */
+  // Volatile state
+  /** The highest ballot that this node has seen. */
   seen: Term;
-  /** The last entry given to the host to apply, or covered by the snapshot it was told to restore. */
+  /**
+   * The last entry that was given to the host to apply, or that is covered by a snapshot that the host must
+   * restore.
+   */
   handedOut: LogIndex;
-  /** The last entry that the host reported applied. */
+  /** The last entry that the host reported as applied. */
   applied: LogIndex;
-  /** The state machine is to take over a snapshot: nothing is applied before it has. */
+  /** True while the state machine is restoring a snapshot. No entries are applied until it finishes. */
   restoring: boolean;
   readonly pendingPersists: PendingPersist[];
   lastPersistId: PersistId;
-  /** Written in this step. */
+  /** The slots written in this step. */
   written: Slot[];
-  /** This step has changed the promise. */
+  /** True if this step changed the promise. */
   promiseChanged: boolean;
-  /** Known to be chosen since the prefix was looked at last. */
+  /** The slots marked as chosen since the prefix was last extended. */
   freshlyChosen: Slot[];
-  /** The node that it asked last for what it lacks, and when. */
+  /** The target and time of the last catch-up request. */
   asked: { readonly of: NodeId; at: Milliseconds } | null;
   incoming: IncomingMark | null;
-  /** Snapshots on their way to others. */
+  /** Snapshots that are being sent, by recipient. */
   readonly sending: Map<NodeId, OutgoingSnapshot>;
-  /** The state machine is saving a snapshot of this entry; 0: none. */
+  /** The index of the snapshot that the state machine is saving, or 0 if there is none. */
   savingSnapshot: LogIndex;
 
   readonly out: Decisions;
 }
 
 /**
- * Promises, accepts and proposes: a voter on the disk that the configuration knows. One on another disk has forgotten its promises, and
- * only learns.
+ * True if the node may promise, accept and propose, which requires a voter with the expected disk. A node
+ * with a different disk has lost its promises and can only learn.
  */
 export function mayVote({ id, storageId, rules, configuration }: LearnerState): boolean {
   return isVoter(configuration, id) && rules.isOwnDisk(storageId, configuration.storage[id]);
@@ -134,12 +137,15 @@ export function othersOf({ id, configuration: { voters, learners } }: LearnerSta
   return [...voters, ...learners].filter((node) => node !== id);
 }
 
-/** Tells the trace what was refused and why. */
+/** Records a rejection and its reason in the trace. */
 export function refuse({ out }: LearnerState, what: string, peer: NodeId, reason: string): void {
   out.transitions.push({ kind: 'refuse', what, peer, reason });
 }
 
-/** Waits for the disk: what speaks of promises and acceptances must not be forgotten. */
+/**
+ * Queues a message until pending writes are durable, so that a crash cannot lose a promise or acceptance that
+ * was already reported.
+ */
 export function sendWhenDurable({ out }: LearnerState, message: PaxosMessage): void {
   out.sendAfterPersist.push(message);
 }

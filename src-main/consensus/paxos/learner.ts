@@ -1,4 +1,7 @@
-/** Learning what is chosen from others (Paxos Made Simple §2.3), and teaching it: any node may teach. */
+/**
+ * Learning chosen values (Paxos Made Simple §2.3) and catch-up. Any node can serve chosen values to a lagging
+ * node.
+ */
 import { weightOf } from '../entry-weight.ts';
 import { invariant } from '../invariant.ts';
 import type { LogIndex, NodeId } from '../replica.ts';
@@ -13,7 +16,10 @@ export function markChosen({ freshlyChosen }: LearnerState, slot: Slot): void {
   freshlyChosen.push(slot);
 }
 
-/** The chosen prefix grows as far as there is no hole in it. To be called when all that a message tells has been marked. */
+/**
+ * Extends the chosen prefix up to the first gap. Call it after marking all slots that a message reports as
+ * chosen.
+ */
 export function extendPrefix(learner: LearnerState): void {
   const { log, out, freshlyChosen } = learner;
   const from = log.chosenTo;
@@ -38,19 +44,22 @@ function sayChosen({ out }: LearnerState, entries: readonly AcceptedEntry[], pee
   });
 }
 
-/** Not so far ahead that learning comes first; with `acceptInOrder` only the slot after one that is held. */
+/**
+ * True if the node may store the slot. The slot must not be too far ahead of the chosen prefix, and with
+ * `acceptInOrder` the previous slot must be present.
+ */
 export function mayHold({ log, options }: LearnerState, index: LogIndex): boolean {
   if (index > log.chosenTo + SLOTS_AHEAD_MAX) return false;
   return options.acceptInOrder !== true || index === log.start.index + 1 || log.at(index - 1) !== undefined;
 }
 
 /**
- * Asks for what is lacking, one node at a time: first `first`, who is known to have it, and when no answer comes the others in turn, because
- * any node may teach.
+ * Requests missing chosen values from one node at a time. It asks `first`, which is known to have them, and
+ * then the other nodes in turn if no reply arrives.
  */
 export function learnFrom(learner: LearnerState, first: NodeId): void {
   const { asked, now, options, id, log, promise } = learner;
-  // A snapshot comes in parts, each of which may take its time.
+  // Allow more time while a snapshot is arriving, because each chunk can be slow.
   const patience = learner.incoming === null ? options.heartbeatMs : options.electionTimeoutMs.min;
   if (asked !== null && now - asked.at < patience) return;
   const of = asked === null ? first : nextOf(othersOf(learner), asked.of);
@@ -62,7 +71,7 @@ function nextOf(others: readonly NodeId[], node: NodeId): NodeId {
   return others[(others.indexOf(node) + 1) % others.length] ?? node;
 }
 
-/** Teaches what is chosen, whatever its own role; what is compacted, by a snapshot. */
+/** Answers a catch-up request, regardless of this node's role. Compacted slots are sent as a snapshot. */
 export function handleLearn(learner: LearnerState, { type, from: to, body: { from } }: Learn): void {
   const { chosenTo } = learner.log;
   if (from > chosenTo)
@@ -70,7 +79,10 @@ export function handleLearn(learner: LearnerState, { type, from: to, body: { fro
   else teach(learner, to, from);
 }
 
-/** What is chosen from `from` on, as much as fits into a message. */
+/**
+ * Sends the chosen values from slot `from` onwards, up to the message size limit, or a snapshot if they are
+ * compacted.
+ */
 export function teach(learner: LearnerState, to: NodeId, from: LogIndex): void {
   const { log, id, promise: term } = learner;
   if (from <= log.start.index) {
@@ -100,7 +112,7 @@ export function handleChosen(learner: LearnerState, { from: teacher, body }: Cho
   if (learner.log.chosenTo < body.chosenTo) learnFrom(learner, teacher);
 }
 
-/** Writes values that `teacher` knows to be chosen. */
+/** Stores values that another node reports as chosen. */
 export function takeTaught(learner: LearnerState, entries: readonly AcceptedEntry[], teacher: NodeId): void {
   const { log } = learner;
   const fresh: AcceptedEntry[] = [];

@@ -1,43 +1,43 @@
 /**
- * The messages of Paxos, and the check that a message from outside is one of them. `term` is the ballot that a message is about; of
- * those that only learn or teach, the sender's promise.
+ * The Paxos message types and their validation. `term` is the ballot that a message refers to. In catch-up
+ * messages, it is the sender's promise.
  */
 import { flawOfConfiguration } from '../configuration.ts';
 import { SLOTS_AHEAD_MAX } from './slots.ts';
 import type { ChainHash, Configuration, Entry, LogIndex, Message, NodeId, Term } from '../replica.ts';
 
-/** A value and the ballot in which the sender accepted it last. */
+/** A value and the ballot in which the sender last accepted it. */
 export interface AcceptedEntry extends Entry {
   readonly ballot: Term;
 }
 
-/** Slots `first` to `last`. */
+/** An inclusive range of slots. */
 export type SlotRange = readonly [first: LogIndex, last: LogIndex];
 
-/** Phase 1a: for every slot from `from` on, or up to `to` alone. */
+/** Phase 1a: requests a promise for all slots from `from` onwards, or only up to `to` if it is set. */
 export interface PrepareBody {
   readonly from: LogIndex;
   readonly to?: LogIndex;
 }
 
-/** Phase 1b: what was accepted from `from` on. */
+/** Phase 1b: reports the values accepted from slot `from` onwards. */
 export interface PromiseBody {
-  /** Repeats that of the request. */
+  /** Copied from the request. */
   readonly from: LogIndex;
-  /** In the order of slots; a slot that is left out was never accepted, or is compacted. */
+  /** In slot order. An omitted slot was never accepted or has been compacted. */
   readonly entries: readonly AcceptedEntry[];
-  /** Up to here every slot is chosen. It vouches only for entries of the same message. */
+  /** Every slot up to this one is chosen. This confirms only the entries in the same message. */
   readonly chosenTo: LogIndex;
-  /** More did not fit: ask again from here. */
+  /** Set if more values remain. The proposer requests the next part from this slot. */
   readonly next?: LogIndex;
 }
 
 /** Phase 2a. */
 export interface AcceptBody {
-  /** In the order of slots. */
+  /** In slot order. */
   readonly entries: readonly Entry[];
   readonly chosenTo: LogIndex;
-  /** The leader's latest round of heartbeats; the answer repeats it. */
+  /** The leader's latest heartbeat round, which the reply echoes. */
   readonly round: number;
 }
 
@@ -45,12 +45,14 @@ export interface AcceptBody {
 export interface AcceptedBody {
   readonly slots: readonly SlotRange[];
   readonly round: number;
-  /** Slots were left out because they are compacted here: up to this one all are chosen. */
+  /**
+   * The end of the sender's chosen prefix. Set if slots were omitted because the sender has compacted them.
+   */
   readonly chosenTo?: LogIndex;
 }
 
 export interface RejectBody {
-  /** The type of the message that was refused. */
+  /** The type of the rejected message. */
   readonly what: string;
   /** The sender's promise. */
   readonly promised: Term;
@@ -66,34 +68,34 @@ export interface HeartbeatReplyBody {
   readonly round: number;
 }
 
-/** Asks for what was chosen from `from` on. */
+/** Requests the chosen values from slot `from` onwards. */
 export interface LearnBody {
   readonly from: LogIndex;
 }
 
 export interface ChosenBody {
-  /** Without a gap. */
+  /** Consecutive slots without gaps. */
   readonly entries: readonly AcceptedEntry[];
   readonly chosenTo: LogIndex;
 }
 
-/** One chunk of a snapshot, for somebody who asked for slots that are compacted. */
+/** One chunk of a snapshot, sent to a node that requested compacted slots. */
 export interface InstallSnapshotBody {
   readonly lastIndex: LogIndex;
   readonly lastTerm: Term;
   readonly hash: ChainHash;
   readonly configuration: Configuration;
-  /** The highest ballot in which anything that it covers was accepted. */
+  /** The highest ballot in which any slot covered by the snapshot was accepted. */
   readonly ballot: Term;
   readonly offset: number;
   readonly data: Uint8Array;
-  /** Bytes of the whole snapshot. */
+  /** The size of the whole snapshot in bytes. */
   readonly total: number;
 }
 
 export interface InstallSnapshotReplyBody {
   readonly lastIndex: LogIndex;
-  /** The first byte that is missing. */
+  /** The offset of the first missing byte. */
   readonly next: number;
   readonly installed: boolean;
   readonly reason?: string;
@@ -105,7 +107,7 @@ export interface ReadIndexBody {
 
 export interface ReadIndexReplyBody {
   readonly context: number;
-  /** null: the read cannot be served. */
+  /** Null if the read cannot be served. */
   readonly index: LogIndex | null;
   readonly reason?: string;
 }
@@ -146,7 +148,10 @@ export type PaxosMessage =
 
 type Fields = { readonly [field: string]: unknown };
 
-/** The message as one of Paxos', or the sentence that says why it is none. Nothing is copied. */
+/**
+ * Returns the message, without copying it, if it is a valid Paxos message. Otherwise, returns an error
+ * message.
+ */
 export function readPaxosMessage(message: Message): PaxosMessage | string {
   const { type, term, body } = message;
   if (typeof type !== 'string') return 'it is no message of Paxos';
@@ -228,8 +233,10 @@ function flawOfPromise(fields: Fields): string | undefined {
 }
 
 /**
- * @param chosenTo no slot is open far behind this one
- * @param ballot in which all of them are proposed; absent: each says in which it was accepted
+ * Validates the entries of a message.
+ *
+ * @param chosenTo No slot may be more than `SLOTS_AHEAD_MAX` past this one.
+ * @param ballot The ballot in which all entries are proposed. If absent, each entry carries its own.
  */
 function flawOfEntries(
   type: string,
@@ -290,7 +297,7 @@ export function isNatural(value: unknown): value is number {
   return typeof value === 'number' && Number.isSafeInteger(value) && value >= 0;
 }
 
-/** Slots in ascending order as ranges. */
+/** Merges slots in ascending order into ranges. */
 export function rangesOf(slots: readonly LogIndex[]): SlotRange[] {
   const ranges: [LogIndex, LogIndex][] = [];
   for (const slot of slots) {
@@ -301,5 +308,5 @@ export function rangesOf(slots: readonly LogIndex[]): SlotRange[] {
   return ranges;
 }
 
-/** Where a message goes and what it is about, for those that answer one. */
+/** The sender, ballot and type of a request, which are needed to reply to it. */
 export type Asked = { readonly from: NodeId; readonly term: Term; readonly type: string };

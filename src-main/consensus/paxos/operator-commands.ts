@@ -1,4 +1,4 @@
-/** Commands that an operator gives a replica by hand, and those that Paxos refuses. */
+/** Operator commands for Multi-Paxos, including those that it does not support. */
 import type { OperatorInput } from '../replica.ts';
 import { changedOptions } from '../protocol-record.ts';
 import { campaignByHand, promiseToLeader } from './candidate.ts';
@@ -10,14 +10,14 @@ import { resetElectionTimer, whoLeads, type PaxosState } from './state.ts';
 
 const FIXED = 'who takes part in Paxos is settled when the cluster begins';
 
-/** Each with the reason. */
+/** The operator commands that Multi-Paxos does not support, each with the reason. */
 export const PAXOS_REFUSES = {
   'change-membership': FIXED,
   'leave-joint': FIXED,
   'transfer-leadership': 'in Paxos nobody hands over: whoever campaigns may win, however much it lacks',
 } as const satisfies Partial<Record<OperatorInput['kind'], string>>;
 
-/** Does what somebody asks for, or says why not. */
+/** Executes an operator command, or records why it was rejected. */
 export function obeyOperator(paxos: PaxosState, command: OperatorInput): void {
   switch (command.kind) {
     case 'campaign':
@@ -37,7 +37,10 @@ export function obeyOperator(paxos: PaxosState, command: OperatorInput): void {
   }
 }
 
-/** So that those who know their leader to be gone can help another at once. */
+/**
+ * Makes a follower forget its leader, so that it can support another candidate immediately when the leader is
+ * known to be down.
+ */
 function forgetLeader(paxos: PaxosState): void {
   const refusal = paxos.role === 'leader' || paxos.leader === null ? whoLeads(paxos) : promiseToLeader(paxos);
   if (refusal !== undefined) {
@@ -48,7 +51,10 @@ function forgetLeader(paxos: PaxosState): void {
   changeLeader(paxos, null);
 }
 
-/** Goes by other options from now on, or says why not. A timer whose bounds change is armed anew. */
+/**
+ * Applies option changes, or records why they were rejected. The election timer is restarted if its bounds
+ * change.
+ */
 function changeOptions(paxos: PaxosState, changes: PaxosOptionChanges): void {
   const { options: before, id, now, deadline } = paxos;
   const flaw = flawOfPaxosChanges(before, changes);

@@ -1,4 +1,4 @@
-/** The timers and options of a Paxos replica, and which of them go together. */
+/** The timers and options of a Multi-Paxos replica, and their validation. */
 import {
   flawOfLogChanges,
   flawOfLogOptions,
@@ -13,24 +13,36 @@ import { majorityOf } from '../members.ts';
 import type { OptionForm } from '../option-form.ts';
 import { changedOptions, type Changes, type Timers } from '../protocol-record.ts';
 
-/** How many voters must promise before a leader may propose, and how many must accept before a value is chosen; 0: a majority. */
+/**
+ * The number of voters that must promise before a leader may propose, and that must accept before a value is
+ * chosen. 0 means a majority.
+ */
 export interface Quorums {
   readonly prepare: number;
   readonly accept: number;
 }
 
 export interface PaxosOptions extends LogOptions {
-  /** Only quorums of different phases must overlap (Howard, Malkhi and Spiegelman, Flexible Paxos, 2016). */
+  /**
+   * The quorum size of each phase. Only quorums of different phases must overlap (Howard, Malkhi and
+   * Spiegelman, Flexible Paxos, 2016).
+   */
   readonly quorums: Quorums;
-  /** Slots that a leader may have open at once. */
+  /** The maximum number of slots that a leader may have in flight. */
   readonly windowSlots: number;
-  /** An acceptor takes a slot only when it has all before it: no gaps, as in Raft. */
+  /**
+   * If true, an acceptor accepts a slot only if it has all earlier slots. The log then has no gaps, as in
+   * Raft.
+   */
   readonly acceptInOrder: boolean;
-  /** Who is told that a value was accepted: the leader, who tells the others what is chosen, or everybody. */
+  /**
+   * Which nodes receive Accepted messages: only the leader, which then announces the chosen slots, or all
+   * nodes.
+   */
   readonly learning: 'proposer' | 'everybody';
 }
 
-/** Options as somebody gives them: the timers must be among them, the rest has defaults. */
+/** Options as the caller provides them. The timers are required, and the rest have defaults. */
 export type PaxosOptionsGiven = Timers & Partial<PaxosOptions>;
 
 export const PAXOS_DEFAULTS: Omit<PaxosOptions, keyof Timers> = {
@@ -57,7 +69,11 @@ export const PAXOS_OPTION_FORMS: Readonly<Record<keyof PaxosOptions, OptionForm>
   learning: { kind: 'choice', of: ['proposer', 'everybody'] },
 };
 
-/** @throws RangeError that names the option when one makes no sense, or two together are unsafe */
+/**
+ * Fills in defaults and validates the result.
+ *
+ * @throws RangeError that names the option if a value is invalid or a combination is unsafe.
+ */
 export function resolvePaxosOptions(given: PaxosOptionsGiven, voters?: number): PaxosOptions {
   const options: PaxosOptions = { ...PAXOS_DEFAULTS, ...withoutUndefined(given) };
   const flaw = flawOfPaxosOptions(options, voters);
@@ -65,7 +81,10 @@ export function resolvePaxosOptions(given: PaxosOptionsGiven, voters?: number): 
   return options;
 }
 
-/** Why these options make no sense or are unsafe together, beginning with the option's name; undefined if they are sound. */
+/**
+ * Returns why the options are invalid or unsafe in combination, or undefined if they are valid. The message
+ * starts with the option's name.
+ */
 export function flawOfPaxosOptions(options: PaxosOptions, voters = 0): string | undefined {
   const { windowSlots, learning, quorums } = options;
   if (!Number.isSafeInteger(windowSlots) || windowSlots < 1)
@@ -75,18 +94,23 @@ export function flawOfPaxosOptions(options: PaxosOptions, voters = 0): string | 
   return flawOfLogOptions(options) ?? flawOfQuorums(voters, quorums);
 }
 
-/** With so many of them the protocol decides: as many as the larger quorum has. */
+/** Returns the number of voters needed for progress, which is the size of the larger quorum. */
 export function votersNeeded({ quorums }: Pick<PaxosOptions, 'quorums'>, voters: number): number {
   const { prepare, accept } = quorumsAmong(voters, quorums);
   return Math.max(prepare, accept);
 }
 
-/** Both quorums in numbers. */
+/** Returns both quorum sizes, with 0 replaced by a majority of `voters`. */
 export function quorumsAmong(voters: number, { prepare, accept }: Quorums): Quorums {
   return { prepare: prepare || majorityOf(voters), accept: accept || majorityOf(voters) };
 }
 
-/** @param voters 0 where nobody is known who votes: whoever knows no voter only learns */
+/**
+ * Returns why the quorum sizes are invalid or unsafe, or undefined if they are valid.
+ *
+ * @param voters 0 if no voters are known, which skips the overlap check. A node that knows no voters only
+ *   learns.
+ */
 export function flawOfQuorums(voters: number, quorums: Quorums): string | undefined {
   for (const phase of ['prepare', 'accept'] as const)
     if (!Number.isSafeInteger(quorums[phase]) || quorums[phase] < 0)
@@ -108,8 +132,9 @@ export function flawOfQuorumChange({ quorums }: WithQuorums, changed: WithQuorum
 }
 
 /**
- * Why a proposer by the options `after` could miss what was chosen by those `before`, beginning with the option's name; undefined if none could. Prepare
- * quorums that never shrink meet every accept quorum there ever was, also where a cluster goes on from a disk more than once.
+ * Returns why a proposer with the options `after` could miss a value chosen with the options `before`, or
+ * undefined if it cannot. As long as the prepare quorum never shrinks, it overlaps every earlier accept
+ * quorum, even if the cluster is restarted from its disks several times.
  */
 export function flawOnPaxosDisks(
   before: WithQuorums,
@@ -122,10 +147,13 @@ export function flawOnPaxosDisks(
   return `quorums.prepare cannot shrink from ${needed} to ${prepare} of ${voters} voters: ${accept} were enough to choose a value before, and a new proposer may hear of none of them`;
 }
 
-/** The options that a running Paxos replica can change, with their new values. */
+/** New option values for a running Multi-Paxos replica. */
 export type PaxosOptionChanges = Changes<PaxosOptions>;
 
-/** Why these changes cannot be made while replicas run, beginning with the option's name; undefined if they can. */
+/**
+ * Returns why the changes cannot be made at runtime, or undefined if they can. The message starts with the
+ * option's name.
+ */
 export function flawOfPaxosChanges(options: PaxosOptions, changes: PaxosOptionChanges): string | undefined {
   const changed = changedOptions(options, changes);
   const flaw = flawOfQuorumChange(options, changed);

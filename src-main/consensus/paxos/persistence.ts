@@ -1,9 +1,12 @@
 /**
- * What a Paxos replica keeps on disk, and when it may rely on it. `restore.ts` reads it back.
+ * Writes the persistent state of a Paxos replica and tracks when it becomes durable. `restore.ts` reads it
+ * back.
  *
- * Space `meta`, key 0: `{ term, votedFor }`, the promise and whose ballot it is. Space `log`, key = slot: `{ ballot, term, kind, data, id? }`, with
- * holes. Space `chosen`, key 0: where the chosen prefix ends; written along with the log and never for its own sake, so that after a
- * power loss nothing chosen is proposed anew. Space `snapshot`, key 0: the mark of the newest snapshot and, as `start`, where the log begins.
+ * - `meta/0`: `{ term, votedFor }`, the promised ballot and its proposer.
+ * - `log/<slot>`: `{ ballot, term, kind, data, id? }`. The log may have gaps.
+ * - `chosen/0`: the end of the chosen prefix, so that chosen values are not proposed again after a power
+ *   loss. It is written only together with log rows.
+ * - `snapshot/0`: the metadata of the latest snapshot, with the start of the log in `start`.
  */
 import { takeRows } from '../decisions.ts';
 import { invariant } from '../invariant.ts';
@@ -12,7 +15,7 @@ import { proposerOf } from './ballots.ts';
 import type { Slot } from './slots.ts';
 import type { LearnerState } from './learner-state.ts';
 
-/** Puts a value into its slot, in memory and on its way to the disk. */
+/** Stores a value in its slot in memory and adds it to this step's write. */
 export function writeSlot(learner: LearnerState, entry: Entry, ballot: Term, chosen: boolean): void {
   const slot: Slot = { entry, ballot, chosen, durable: false };
   learner.log.put(slot);
@@ -22,7 +25,10 @@ export function writeSlot(learner: LearnerState, entry: Entry, ballot: Term, cho
   learner.out.puts.push({ space: 'log', key: index, value });
 }
 
-/** Tells the trace of acceptances, in the order of slots; where a value was proposed for the first time, also what it holds. */
+/**
+ * Records acceptances in the trace, in slot order. For a value that is proposed for the first time, it also
+ * records the content.
+ */
 export function sayAccepted({ out, id }: LearnerState, entries: readonly Entry[], ballot: Term): void {
   forEachRun(entries, (run, first, last, term) => {
     const said = { kind: 'accept', first, last, term, ballot } as const;
@@ -35,7 +41,10 @@ function contentOf({ id, data }: Entry): { readonly id?: string; readonly data: 
   return id === undefined ? { data } : { id, data };
 }
 
-/** Calls for each run of slots without a gap whose values were first proposed in one ballot, and accepted in one if that is said. */
+/**
+ * Calls `call` for each run of consecutive slots that have the same `term` and, if present, the same
+ * `ballot`.
+ */
 export function forEachRun<E extends Entry & { readonly ballot?: Term }>(
   entries: readonly E[],
   call: (run: readonly E[], first: LogIndex, last: LogIndex, term: Term) => void,
@@ -50,7 +59,7 @@ export function forEachRun<E extends Entry & { readonly ballot?: Term }>(
   }
 }
 
-/** The newest snapshot goes to disk, and slots up to `to` leave the log in the same write. */
+/** Persists the latest snapshot's metadata and deletes the slots up to `to` in the same write. */
 export function compactLog(learner: LearnerState, to: LogIndex): void {
   const { start } = learner.log;
   if (to > start.index) {
@@ -61,13 +70,15 @@ export function compactLog(learner: LearnerState, to: LogIndex): void {
   putSnapshot(learner);
 }
 
-/** The slots up to a snapshot from another node give way to it, in one write; those behind it stay. */
+/**
+ * Replaces the slots covered by a received snapshot with that snapshot, in one write. Later slots are kept.
+ */
 export function installMark(learner: LearnerState): void {
   const { snapshot, log, out } = learner;
   invariant(snapshot !== null, 'a log begins behind a snapshot');
   const { index } = snapshot;
   out.deletes.push({ space: 'log', from: log.start.index + 1, to: index });
-  // Deletes are carried out before puts.
+  // Deletes are executed before puts, so pending puts would recreate the deleted slots.
   out.puts = out.puts.filter(({ space, key }) => space !== 'log' || key > index);
   log.restartAt(snapshot);
   putSnapshot(learner);
@@ -77,7 +88,7 @@ function putSnapshot({ snapshot, log, out }: LearnerState): void {
   out.puts.push({ space: 'snapshot', key: 0, value: { ...snapshot, start: log.start } });
 }
 
-/** Forgets acceptances behind `kept`: only a planted bug does. */
+/** Discards acceptances after slot `kept`. This removes anything only under a planted bug. */
 export function dropBehind(learner: LearnerState, kept: LogIndex): void {
   const { log, out } = learner;
   if (kept >= log.lastIndex) return;
@@ -85,7 +96,7 @@ export function dropBehind(learner: LearnerState, kept: LogIndex): void {
   log.dropBehind(kept);
 }
 
-/** The write that this step asks for, if it asks for one. */
+/** Returns the write that this step requests, if any. */
 export function takePersist(learner: LearnerState): Persist | undefined {
   const { out, promise, promiseChanged, written } = learner;
   if (!promiseChanged && out.deletes.length === 0 && out.puts.length === 0) return undefined;
@@ -100,11 +111,11 @@ export function takePersist(learner: LearnerState): Persist | undefined {
   return { id: learner.lastPersistId, ...takeRows(out) };
 }
 
-/** What has become durable with a write and all before it. */
+/** The state that became durable with a write and all earlier writes. */
 export interface Persisted {
-  /** Slots that were not written anew since. */
+  /** The slots that have not been rewritten since. */
   readonly slots: readonly Slot[];
-  /** The newest ballot of its own among it; 0 if there is none. */
+  /** The node's own latest ballot in these writes, or 0 if there is none. */
   readonly ownBallot: Term;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Bugs that real systems had, or nearly, each as one mutation of a rule. They prove that the checks can fail, and are exercises ("which bug is
- * this?"). Off unless asked for by name.
+ * Planted bugs, modelled on bugs that real systems had or nearly had. Each replaces one rule. They prove that
+ * the checks can fail, and they are used in exercises. A bug is off unless it is requested by name.
  */
 import { obey, reportFrom } from './acceptor.ts';
 import { countOwnPromise } from './candidate.ts';
@@ -8,51 +8,56 @@ import { writeSlot } from './persistence.ts';
 import { SOUND, type Rules } from './rules.ts';
 
 const MUTATIONS = {
-  /** An Accept is not held against the promise. */
+  /** The acceptor does not check an Accept against its promise. */
   'accept-below-promise': { obeys: (paxos, message) => message.term < paxos.promise || obey(paxos, message) },
-  /** Neither accepting nor a heartbeat raises the promise: ScyllaDB #6139. */
+  /** Neither an Accept nor a heartbeat raises the promise (ScyllaDB #6139). */
   'accept-keeps-promise': { raisePromise: () => undefined },
-  /** The Promise leaves before it is on disk. */
+  /** The Promise is sent before it is on disk. */
   'promise-not-durable': { sendPromise: (paxos, message) => paxos.out.send.push(message) },
-  /** The ballot that a candidate begins is kept in memory alone: asked in phxpaxos #145, and guarded there. */
+  /**
+   * A candidate keeps its new ballot only in memory. phxpaxos #145 asks about this case, which phxpaxos
+   * guards against.
+   */
   'ballot-reused': { keepOwnBallot: countOwnPromise },
-  /** The first value reported is taken, not that of the highest ballot: OCons #21. */
+  /** The proposer adopts the first reported value instead of the one with the highest ballot (OCons #21). */
   'adopts-any-value': { safeValue: ([first]) => first },
-  /** Promises for an earlier ballot of one's own count, too: MyPaxos #18. */
+  /** The proposer also counts promises for its earlier ballots (MyPaxos #18). */
   'stale-promise': { countsPromise: () => true },
-  /** Slots known to be chosen are left out of a Promise: ailidani/paxi. */
+  /** A Promise omits slots that are known to be chosen (ailidani/paxi). */
   'promise-omits-chosen': {
     report(paxos, from) {
       const { entries, ...rest } = reportFrom(paxos, from);
       return { ...rest, entries: entries.filter(({ index }) => index > rest.chosenTo), chosenTo: 0 };
     },
   },
-  /** A compacted slot is reported as if nothing had ever been accepted there: ScyllaDB #6154, #6149. */
+  /**
+   * The acceptor reports a compacted slot as if it had never accepted a value there (ScyllaDB #6154, #6149).
+   */
   'compaction-forgets': {
     report(paxos, from) {
       const whole = reportFrom(paxos, from);
       return from <= paxos.log.start.index ? { ...whole, chosenTo: 0 } : whole;
     },
   },
-  /** Whatever was accepted up to where the leader says counts as chosen, from whichever ballot it is. */
+  /** Every accepted value up to the leader's chosen index is treated as chosen, regardless of its ballot. */
   'learns-by-index': { vouchesFor: () => true },
-  /** A hole below what is chosen is applied as a no-op: near it, oxia #1239. */
+  /** A gap below the chosen index is applied as a no-op (similar to oxia #1239). */
   'gap-applied-over': {
     atHole(paxos, index) {
       writeSlot(paxos, { index, term: paxos.promise, kind: 'no-op', data: '' }, paxos.promise, false);
       return paxos.log.at(index);
     },
   },
-  /** Saving or installing a snapshot removes what was accepted behind it: camunda #6092. */
+  /** Saving or installing a snapshot removes values accepted in later slots (camunda #6092). */
   'snapshot-drops-log': {
     lastKeptBySnapshot: ({ role, log }, index) =>
       role === 'leader' ? log.lastIndex : Math.max(index, log.chosenTo),
   },
-  /** A read is served on the strength of an earlier round of heartbeats: near it came etcd #20418. */
+  /** A read relies on an earlier heartbeat round instead of a new one (similar to etcd #20418). */
   'stale-read': { readNeedsRound: (paxos) => paxos.confirmedRound === 0 },
-  /** An Accept is answered before its values are on disk: etcd #14370, of one member. */
+  /** An Accept is acknowledged before its values are on disk (etcd #14370, in a single-member cluster). */
   'ack-before-durable': { sendAccepted: (paxos, message) => paxos.out.send.push(message) },
-  /** A node promises and accepts on whatever disk it finds: rethinkdb #5289. */
+  /** A node promises and accepts even after its disk was replaced (rethinkdb #5289). */
   'wiped-node-rejoins': { isOwnDisk: () => true },
 } satisfies Record<string, Partial<Rules>>;
 
