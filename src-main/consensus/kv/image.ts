@@ -32,10 +32,10 @@ export function decodeImage(parts: readonly Uint8Array[]): Image | string {
   const text = decodeText(parts);
   const line = text.indexOf('\n');
   const [head, body] = [text.slice(0, line), text.slice(line + 1)];
-  if (!head.startsWith(`${FORMAT} `)) return `the image does not begin with "${FORMAT}"`;
-  if (head !== `${FORMAT} ${checksum(body)}`) return 'the checksum of the image does not match what it holds';
+  if (!head.startsWith(`${FORMAT} `)) return `the snapshot does not start with "${FORMAT}"`;
+  if (head !== `${FORMAT} ${checksum(body)}`) return "the snapshot's checksum does not match its contents";
   const image = readBody(body);
-  return image ?? 'the image holds no state of a key-value store';
+  return image ?? 'the snapshot does not contain a valid key-value store';
 }
 
 function decodeText(parts: readonly Uint8Array[]): string {

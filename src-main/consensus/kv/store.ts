@@ -79,7 +79,7 @@ export class KeyValueStore {
     const { result, writes } = applyText(this.#get, data);
     return writes.length === 0
       ? result
-      : { ok: false, value: null, reason: 'only a get can be answered without agreement' };
+      : { ok: false, value: null, reason: 'only a get can be served without going through the log' };
   }
 
   /** Serializes the state. All replicas with the same applied index produce the same bytes. */

@@ -30,12 +30,12 @@ export function handlePrepare(paxos: PaxosState, message: Prepare): void {
     return;
   }
   if (ballot > promise) {
-    raisePromise(paxos, ballot, `Prepare of ballot ${ballot} from ${proposer}`);
+    raisePromise(paxos, ballot, `Prepare for ballot ${formatBallot(ballot)} from ${proposer}`);
     paxos.out.transitions.push({
       kind: 'vote',
       term: ballot,
       candidate: proposer,
-      reason: `above ballot ${promise}`,
+      reason: promise === 0 ? 'first promise' : `higher than the promised ballot ${formatBallot(promise)}`,
     });
   }
   // Reset the timer for every part of a multi-part promise, so that this node does not preempt the proposer
@@ -47,7 +47,8 @@ export function handlePrepare(paxos: PaxosState, message: Prepare): void {
 
 function refusalOfPrepare(paxos: PaxosState, { term: ballot }: Prepare): string | undefined {
   if (!mayVote(paxos)) return whyNoVote(paxos);
-  if (ballot < paxos.promise) return `ballot ${ballot} is below ${paxos.promise}`;
+  if (ballot < paxos.promise)
+    return `ballot ${formatBallot(ballot)} is lower than the promised ballot ${formatBallot(paxos.promise)}`;
   return ballot === paxos.promise ? undefined : loyalty(paxos);
 }
 
@@ -57,9 +58,9 @@ function refusalOfPrepare(paxos: PaxosState, { term: ballot }: Prepare): string 
  */
 function loyalty(paxos: PaxosState): string | undefined {
   if (!paxos.options.checkQuorum) return undefined;
-  if (paxos.role === 'leader') return `${paxos.id} leads ballot ${paxos.promise}`;
+  if (paxos.role === 'leader') return `${paxos.id} is the leader of ballot ${formatBallot(paxos.promise)}`;
   if (!hearsLeader(paxos)) return undefined;
-  return `loyal to ${paxos.leader ?? 'a leader'}, heard ${Math.round(paxos.now - paxos.leaderHeardAt)} ms ago`;
+  return `heard from ${paxos.leader ?? 'a leader'} only ${Math.round(paxos.now - paxos.leaderHeardAt)} ms ago (leader stickiness)`;
 }
 
 /**
@@ -117,10 +118,14 @@ export function handleHeartbeat(paxos: PaxosState, message: Heartbeat): void {
 export function obey(paxos: PaxosState, message: Accept | Heartbeat): boolean {
   const { from, type, term: ballot } = message;
   if (ballot < paxos.promise) {
-    reject(paxos, message, `ballot ${ballot} is below ${paxos.promise}`);
+    reject(
+      paxos,
+      message,
+      `ballot ${formatBallot(ballot)} is lower than the promised ballot ${formatBallot(paxos.promise)}`,
+    );
     return false;
   }
-  followLeader(paxos, from, ballot, `${type} of ballot ${ballot} from ${from}`);
+  followLeader(paxos, from, ballot, `${type} for ballot ${formatBallot(ballot)} from ${from}`);
   return true;
 }
 

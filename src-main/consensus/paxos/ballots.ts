@@ -17,6 +17,11 @@ export function proposerOf(ballot: Term): NodeId | null {
   return ballot === 0 ? null : `n${ballot % NODES_MAX}`;
 }
 
+/** Formats a ballot for display: `5.n2` for 502, or `0` before the first ballot. */
+export function formatBallot(ballot: Term): string {
+  return ballot === 0 ? '0' : `${Math.floor(ballot / NODES_MAX)}.n${ballot % NODES_MAX}`;
+}
+
 /**
  * Returns the number in a node's name.
  *
@@ -24,7 +29,6 @@ export function proposerOf(ballot: Term): NodeId | null {
  */
 export function numberOf(node: NodeId): number {
   const number = Number(/^n([1-9]\d?)$/.exec(node)?.[1]);
-  if (!(number > 0))
-    throw new RangeError(`${node} cannot take part in Paxos: its ballots need a node n1 to n99`);
+  if (!(number > 0)) throw new RangeError(`${node} cannot take part in Paxos: node names must be n1 to n99`);
   return number;
 }

@@ -58,7 +58,12 @@ export function handlePromise(paxos: PaxosState, message: Promised): void {
   if (paxos.role !== 'candidate') return;
   const { from: acceptor, type, term, body } = message;
   if (!paxos.rules.countsPromise(paxos, message)) {
-    refuse(paxos, type, acceptor, `ballot ${term} is over, this is ${paxos.promise}`);
+    refuse(
+      paxos,
+      type,
+      acceptor,
+      `the promise is for ballot ${formatBallot(term)}, but the current ballot is ${formatBallot(paxos.promise)}`,
+    );
     return;
   }
   const report = paxos.reports.get(acceptor) ?? newReport(body.from);
@@ -161,20 +166,23 @@ export function handleReject(paxos: PaxosState, { from, term, body }: Reject): v
   const { what, promised, reason } = body;
   if (term !== paxos.promise || (paxos.role !== 'candidate' && paxos.role !== 'leader')) return;
   refuse(paxos, what, from, reason);
-  if (promised > paxos.promise) outbid(paxos, promised, `${from} has promised ballot ${promised}`);
+  if (promised > paxos.promise)
+    outbid(paxos, promised, `${from} has promised the higher ballot ${formatBallot(promised)}`);
   else if (paxos.role === 'candidate') sayTally(paxos, from, false);
 }
 
 /** Starts a ballot on an operator's request, without waiting for the election timer. */
 export function campaignByHand(paxos: PaxosState): void {
   const refusal =
-    paxos.role === 'leader' ? `${paxos.id} leads ballot ${paxos.promise} already` : promiseToLeader(paxos);
+    paxos.role === 'leader'
+      ? `${paxos.id} is already the leader of ballot ${formatBallot(paxos.promise)}`
+      : promiseToLeader(paxos);
   if (refusal !== undefined) {
     refuse(paxos, 'campaign', paxos.id, refusal);
     return;
   }
   paxos.leaderHeardAt = -Infinity;
-  stand(paxos, 'an operator asked for a ballot');
+  stand(paxos, 'an operator requested a new ballot');
 }
 
 /**
@@ -184,5 +192,5 @@ export function campaignByHand(paxos: PaxosState): void {
 export function promiseToLeader(paxos: PaxosState): string | undefined {
   const { options, id, now, leaderHeardAt } = paxos;
   if (options.reads !== 'lease' || !hearsLeader(paxos)) return undefined;
-  return `the leader's lease may rest on ${id}, which heard from it ${Math.round(now - leaderHeardAt)} ms ago; wait ${options.electionTimeoutMs.min} ms`;
+  return `the leader's lease may depend on ${id}, which heard from it ${Math.round(now - leaderHeardAt)} ms ago; wait ${options.electionTimeoutMs.min} ms`;
 }

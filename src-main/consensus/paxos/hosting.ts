@@ -20,7 +20,7 @@ import { handleKept, handleRefused, handleSaved, snapshotIfDue } from './snapsho
 export function readMessage(learner: LearnerState, unread: Message): PaxosMessage | undefined {
   const { from, to, type } = unread;
   if (to !== learner.id || from === learner.id) {
-    refuse(learner, type, from, `not a message from another node to ${learner.id}`);
+    refuse(learner, type, from, `the message is not addressed to ${learner.id} by another node`);
     return undefined;
   }
   const message = readPaxosMessage(unread);
@@ -33,7 +33,7 @@ export function readMessage(learner: LearnerState, unread: Message): PaxosMessag
 }
 
 export function noteApplied(learner: LearnerState, index: LogIndex): void {
-  invariant(index <= learner.handedOut, 'only entries that were handed out are applied');
+  invariant(index <= learner.handedOut, 'the host applies only entries that the replica returned');
   learner.applied = Math.max(learner.applied, index);
   snapshotIfDue(learner);
 }

@@ -25,8 +25,7 @@ export function initialLearner(
   quorums: Quorums,
 ): Omit<LearnerState, Own> {
   const flaw = flawOfConfiguration(configuration);
-  if (flaw !== undefined)
-    throw new RangeError(`The configuration that ${id} begins with is unsound: ${flaw}`);
+  if (flaw !== undefined) throw new RangeError(`The initial configuration of ${id} is invalid: ${flaw}`);
   for (const voter of configuration.voters) numberOf(voter);
   const restored = restoreReplica(rows);
   // A planted bug may write state that a correct replica never would.
@@ -70,12 +69,14 @@ export function initialLearner(
 function markChosen(log: SlotLog, applied: LogIndex, chosenTo: LogIndex): void {
   if (applied < log.start.index)
     throw new Error(
-      `The state machine has applied entry ${applied}, but the log begins behind a snapshot of entry ${log.start.index}: that must be restored first`,
+      `The state machine has applied entry ${applied}, but the log starts after a snapshot at entry ${log.start.index}: restore the snapshot first`,
     );
   for (let index = log.start.index + 1; index <= chosenTo; index++) {
     const slot = log.at(index);
     if (slot === undefined)
-      throw new Error(`Row log/${index} is missing: every slot up to ${chosenTo} is known to be chosen`);
+      throw new Error(
+        `Row log/${index} is missing, although every slot up to ${chosenTo} is known to be chosen`,
+      );
     slot.chosen = index <= applied;
   }
   log.extendPrefix();

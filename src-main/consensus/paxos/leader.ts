@@ -140,7 +140,7 @@ export function heartbeat(paxos: PaxosState): void {
     if (!sendOpen(paxos, peer, log.chosenTo + 1)) sendHeartbeat(paxos, peer);
   }
   noteRoundAnswered(paxos);
-  updateLease(paxos, 'no quorum has answered in time');
+  updateLease(paxos, 'no quorum replied in time');
 }
 
 /**
@@ -153,7 +153,7 @@ function keepsQuorum(paxos: PaxosState): boolean {
   let heard = 1;
   for (const { votes, heardAt } of paxos.peers.values()) if (votes && heardAt > paxos.now - min) heard++;
   if (heard >= paxos.quorums.accept) return true;
-  stepDown(paxos, `no quorum heard for ${min} ms`);
+  stepDown(paxos, `has not heard from a quorum for ${min} ms`);
   return false;
 }
 

@@ -129,8 +129,8 @@ export function mayVote({ id, storageId, rules, configuration }: LearnerState): 
 
 export function whyNoVote({ id, storageId, configuration }: LearnerState): string {
   const known = configuration.storage[id];
-  if (known === undefined || known === storageId) return `${id} has no vote`;
-  return `${id} is known by the disk ${known}, and this is ${storageId}: what it promised is forgotten`;
+  if (known === undefined || known === storageId) return `${id} is not a voter`;
+  return `${id} has lost its promises: the configuration expects disk ${known}, but it has disk ${storageId}`;
 }
 
 export function othersOf({ id, configuration: { voters, learners } }: LearnerState): NodeId[] {

@@ -75,7 +75,12 @@ function nextOf(others: readonly NodeId[], node: NodeId): NodeId {
 export function handleLearn(learner: LearnerState, { type, from: to, body: { from } }: Learn): void {
   const { chosenTo } = learner.log;
   if (from > chosenTo)
-    refuse(learner, type, to, `slot ${from} is not known to be chosen here, only those up to ${chosenTo}`);
+    refuse(
+      learner,
+      type,
+      to,
+      `slot ${from} is not known to be chosen on this node, whose chosen prefix ends at ${chosenTo}`,
+    );
   else teach(learner, to, from);
 }
 
@@ -98,7 +103,7 @@ function chosenFrom({ log, options }: LearnerState, from: LogIndex): AcceptedEnt
   let weight = 0;
   for (let index = from; index <= log.chosenTo && entries.length < options.maxEntriesPerMessage; index++) {
     const slot = log.at(index);
-    invariant(slot !== undefined, 'the chosen prefix has no holes');
+    invariant(slot !== undefined, 'the chosen prefix has no gaps');
     weight += weightOf(slot.entry);
     if (entries.length > 0 && weight > options.maxBytesPerMessage) break;
     entries.push(acceptedEntry(slot));
@@ -121,14 +126,14 @@ export function takeTaught(learner: LearnerState, entries: readonly AcceptedEntr
     const { index, term } = entry;
     const known = index <= log.chosenTo ? undefined : log.at(index);
     if (index <= log.chosenTo || known?.chosen === true || !mayHold(learner, index)) continue;
-    learner.proposer.taught(ballot, `${teacher} teaches a value of ballot ${ballot}`);
+    learner.proposer.taught(ballot, `${teacher} sent a chosen value from ballot ${formatBallot(ballot)}`);
     if (known?.entry.term === term && known.ballot >= ballot) {
       known.chosen = true;
       fresh.push({ ...entry, ballot: known.ballot });
     } else {
       invariant(
         known === undefined || known.ballot <= ballot,
-        'no later ballot proposes another value than the chosen one',
+        'a later ballot never proposes a value that differs from the chosen one',
       );
       writeSlot(learner, entry, ballot, true);
       fresh.push(taught);

@@ -154,8 +154,8 @@ type Fields = { readonly [field: string]: unknown };
  */
 export function readPaxosMessage(message: Message): PaxosMessage | string {
   const { type, term, body } = message;
-  if (typeof type !== 'string') return 'it is no message of Paxos';
-  if (!isNatural(term)) return 'its ballot is no ballot';
+  if (typeof type !== 'string') return 'not a Paxos message';
+  if (!isNatural(term)) return 'invalid ballot';
   if (typeof body !== 'object' || body === null) return `malformed ${type}`;
   return flawOf(type, term, body as Fields) ?? (message as PaxosMessage);
 }
@@ -211,7 +211,7 @@ function flawOf(type: string, term: Term, fields: Fields): string | undefined {
         isNatural(fields['context']) && (fields['index'] === null || isNatural(fields['index'])),
       );
     default:
-      return `${type} is no message of Paxos`;
+      return `${type} is not a Paxos message`;
   }
 }
 
@@ -247,13 +247,15 @@ function flawOfEntries(
   if (!Array.isArray(entries)) return `malformed ${type}`;
   let before = 0;
   for (const entry of entries as readonly (Partial<AcceptedEntry> | null)[]) {
-    if (typeof entry !== 'object' || entry === null) return `a value of ${type} is malformed`;
+    if (typeof entry !== 'object' || entry === null) return `${type} contains a malformed value`;
     const { index, term, kind, data, id } = entry;
-    if (!isSlot(index) || index <= before) return `the slots of ${type} are out of order behind ${before}`;
-    if (index > chosenTo + SLOTS_AHEAD_MAX) return `slot ${index} of ${type} is too far behind ${chosenTo}`;
+    if (!isSlot(index) || index <= before)
+      return `the slots in ${type} are out of order after slot ${before}`;
+    if (index > chosenTo + SLOTS_AHEAD_MAX)
+      return `slot ${index} in ${type} is too far ahead of slot ${chosenTo}`;
     const accepted = ballot ?? entry.ballot;
     if (!isNatural(term) || term === 0 || !isNatural(accepted) || term > accepted)
-      return `the value of slot ${index} cannot be of a later ballot than it was accepted in`;
+      return `the value of slot ${index} has an invalid ballot, or was accepted before it was first proposed`;
     if ((kind !== 'command' && kind !== 'no-op') || typeof data !== 'string')
       return `the value of slot ${index} is malformed`;
     if (id !== undefined && typeof id !== 'string') return `the value of slot ${index} has a malformed id`;
@@ -275,7 +277,7 @@ function flawOfInstallSnapshot(fields: Fields): string | undefined {
     offset + data.length <= total;
   if (!isSound) return 'malformed InstallSnapshot';
   const flaw = flawOfConfiguration(configuration);
-  return flaw === undefined ? undefined : `the snapshot holds no configuration: ${flaw}`;
+  return flaw === undefined ? undefined : `the snapshot has an invalid configuration: ${flaw}`;
 }
 
 function isRanges(slots: unknown): boolean {

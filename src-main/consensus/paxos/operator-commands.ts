@@ -8,13 +8,14 @@ import { changeLeader } from './roles.ts';
 import { snapshotByHand } from './snapshot.ts';
 import { resetElectionTimer, whoLeads, type PaxosState } from './state.ts';
 
-const FIXED = 'who takes part in Paxos is settled when the cluster begins';
+const FIXED = 'Paxos membership is fixed when the cluster starts';
 
 /** The operator commands that Multi-Paxos does not support, each with the reason. */
 export const PAXOS_REFUSES = {
   'change-membership': FIXED,
   'leave-joint': FIXED,
-  'transfer-leadership': 'in Paxos nobody hands over: whoever campaigns may win, however much it lacks',
+  'transfer-leadership':
+    'Paxos has no leadership transfer: any node that starts a ballot can win, even if its log is behind',
 } as const satisfies Partial<Record<OperatorInput['kind'], string>>;
 
 /** Executes an operator command, or records why it was rejected. */

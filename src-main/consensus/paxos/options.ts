@@ -57,7 +57,7 @@ const VOTERS_MAX = 9;
 
 export const QUORUMS_FORM: OptionForm = {
   kind: 'by-phase',
-  of: whole('a number of voters, 0 for a majority', 0, VOTERS_MAX),
+  of: whole('a number of voters, or 0 for a majority', 0, VOTERS_MAX),
   example: '{ prepare: 3, accept: 2 }',
 };
 
@@ -88,7 +88,7 @@ export function resolvePaxosOptions(given: PaxosOptionsGiven, voters?: number): 
 export function flawOfPaxosOptions(options: PaxosOptions, voters = 0): string | undefined {
   const { windowSlots, learning, quorums } = options;
   if (!Number.isSafeInteger(windowSlots) || windowSlots < 1)
-    return `windowSlots must be at least 1, but it is ${windowSlots}: without an open slot nothing is ever proposed`;
+    return `windowSlots must be at least 1, but it is ${windowSlots}: the leader needs at least one slot to propose a value`;
   if (learning !== 'proposer' && learning !== 'everybody')
     return `learning must be proposer or everybody, but it is ${String(learning)}`;
   return flawOfLogOptions(options) ?? flawOfQuorums(voters, quorums);
@@ -118,9 +118,9 @@ export function flawOfQuorums(voters: number, quorums: Quorums): string | undefi
   if (voters === 0) return undefined;
   const { prepare, accept } = quorumsAmong(voters, quorums);
   const most = Math.max(prepare, accept);
-  if (most > voters) return `quorums asks for ${most} voters, but there are ${voters}`;
+  if (most > voters) return `quorums requires ${most} voters, but the cluster has only ${voters}`;
   if (prepare + accept > voters) return undefined;
-  return `quorums is unsafe: ${prepare} of ${voters} voters could promise without any of the ${accept} that accepted, and two values be chosen; together they must be more than ${voters}`;
+  return `quorums is unsafe: ${prepare} of ${voters} voters could promise without including any of the ${accept} that accepted, so two values could be chosen; the two sizes must add up to more than ${voters}`;
 }
 
 type WithQuorums = Pick<PaxosOptions, 'quorums'>;
@@ -128,7 +128,7 @@ type WithQuorums = Pick<PaxosOptions, 'quorums'>;
 export function flawOfQuorumChange({ quorums }: WithQuorums, changed: WithQuorums): string | undefined {
   const { prepare, accept } = changed.quorums;
   if (prepare === quorums.prepare && accept === quorums.accept) return undefined;
-  return 'quorums cannot change in flight: an old one and a new one need not overlap';
+  return 'quorums cannot be changed while the cluster is running: an old and a new quorum might not overlap';
 }
 
 /**
@@ -144,7 +144,7 @@ export function flawOnPaxosDisks(
   const { prepare: needed, accept } = quorumsAmong(voters, before.quorums);
   const { prepare } = quorumsAmong(voters, after.quorums);
   if (prepare >= needed) return undefined;
-  return `quorums.prepare cannot shrink from ${needed} to ${prepare} of ${voters} voters: ${accept} were enough to choose a value before, and a new proposer may hear of none of them`;
+  return `quorums.prepare cannot shrink from ${needed} to ${prepare} of ${voters} voters: ${accept} were enough to choose a value before, and a new proposer might not hear from any of them`;
 }
 
 /** New option values for a running Multi-Paxos replica. */
@@ -159,6 +159,6 @@ export function flawOfPaxosChanges(options: PaxosOptions, changes: PaxosOptionCh
   const flaw = flawOfQuorumChange(options, changed);
   if (flaw !== undefined) return flaw;
   if (changed.learning !== options.learning)
-    return 'learning cannot change in flight: a leader that does not know of it would answer reads that are too old';
+    return 'learning cannot be changed while the cluster is running: a leader that has not seen the change could serve stale reads';
   return flawOfLogChanges(options, changed) ?? flawOfPaxosOptions(changed);
 }

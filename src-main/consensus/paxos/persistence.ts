@@ -75,7 +75,7 @@ export function compactLog(learner: LearnerState, to: LogIndex): void {
  */
 export function installMark(learner: LearnerState): void {
   const { snapshot, log, out } = learner;
-  invariant(snapshot !== null, 'a log begins behind a snapshot');
+  invariant(snapshot !== null, 'a snapshot exists when its metadata is installed');
   const { index } = snapshot;
   out.deletes.push({ space: 'log', from: log.start.index + 1, to: index });
   // Deletes are executed before puts, so pending puts would recreate the deleted slots.
@@ -120,7 +120,7 @@ export interface Persisted {
 }
 
 export function notePersisted(learner: LearnerState, id: PersistId): Persisted {
-  invariant(id <= learner.lastPersistId, 'only writes that were asked for are reported durable');
+  invariant(id <= learner.lastPersistId, 'only requested writes are reported as durable');
   const slots: Slot[] = [];
   let ownBallot = 0;
   let pending = learner.pendingPersists[0];
