@@ -1,4 +1,4 @@
-/** Taking clients' commands into slots, as many at once as the window has, or saying why not. */
+/** Assigns client commands to slots, up to the window size, or rejects them with a reason. */
 import { weightOf } from '../entry-weight.ts';
 import type { Entry, LogIndex, Proposal } from '../replica.ts';
 import { propose, sendFresh } from './leader.ts';
@@ -20,7 +20,7 @@ export function takeProposals(paxos: PaxosState, proposals: readonly Proposal[])
   proposeWaiting(paxos);
 }
 
-/** Commands that wait take the next slots, as far as the window reaches. */
+/** Proposes queued commands in the next free slots of the window. */
 export function proposeWaiting(paxos: PaxosState): void {
   const { log, options, waiting, promise: term } = paxos;
   const free = log.chosenTo + options.windowSlots + 1 - paxos.nextSlot;
@@ -33,7 +33,10 @@ export function proposeWaiting(paxos: PaxosState): void {
   sendFresh(paxos);
 }
 
-/** How many of them keep what is open within its limit; one always fits into nothing. */
+/**
+ * Reserves space under `maxUncommittedBytes` and returns how many proposals fit. If nothing is pending, the
+ * first proposal always fits.
+ */
 function withinLimit(paxos: PaxosState, proposals: readonly Proposal[]): number {
   for (let at = 0; at < proposals.length; at++) {
     const weight = weightOf(proposals[at]!);
@@ -43,17 +46,20 @@ function withinLimit(paxos: PaxosState, proposals: readonly Proposal[]): number 
   return proposals.length;
 }
 
-/** The leader's chosen prefix rose from `from`. */
+/** Subtracts the entries chosen after slot `from` from the leader's pending size. */
 export function noteWeightChosen(paxos: PaxosState, from: LogIndex): void {
   if (paxos.openBytes === 0) return;
   for (let index = from + 1; index <= paxos.log.chosenTo; index++) {
     const { entry } = paxos.log.at(index)!;
-    // Entries of earlier ballots were never counted.
+    // Entries from earlier ballots were never counted.
     if (entry.term === paxos.promise && entry.kind === 'command') paxos.openBytes -= weightOf(entry);
   }
 }
 
-/** The same after a snapshot, which does not say what it covers. */
+/**
+ * Recomputes the leader's pending size. This is needed after a snapshot, which does not list the entries that
+ * it covers.
+ */
 export function weighOpen(paxos: PaxosState): void {
   const { log, promise, waiting } = paxos;
   paxos.openBytes = waiting.reduce((sum, proposal) => sum + weightOf(proposal), 0);

@@ -1,7 +1,7 @@
 /**
- * Linearizable reads without a slot of their own (Raft dissertation §6.4): by a round of heartbeats that confirms the leader after the read
- * has arrived, or by the lease that the last confirmed round gave. A quorum that accepts is enough for either, because every later leader
- * must have asked one of it.
+ * Linearizable reads that do not use a log slot (Raft dissertation §6.4). A read needs either a heartbeat
+ * round that starts after it arrives, or the lease from the last confirmed round. An accept quorum is enough
+ * for both, because every later leader's prepare quorum overlaps it.
  */
 import { reasonFields, type Reason } from '../reasons.ts';
 import { leaseMs } from '../log-options.ts';
@@ -12,9 +12,12 @@ import { refuse } from './learner-state.ts';
 import { redirection, type PaxosState, type PendingReads, type ReadQuestion } from './state.ts';
 
 const FORWARDED_MAX = 1024;
-/** Where a replica may begin to count its questions. */
+/** The range from which a replica picks its first ReadIndex request id. */
 const READ_CONTEXTS = 2 ** 48;
-/** Rounds without an answer that are remembered; older ones confirm nothing any more. */
+/**
+ * The maximum number of unconfirmed heartbeat rounds to remember. Older rounds can no longer extend the
+ * lease.
+ */
 const ROUNDS_MAX = 256;
 
 export function read(paxos: PaxosState, reads: readonly ReadRequest[]): void {
@@ -28,9 +31,9 @@ export function read(paxos: PaxosState, reads: readonly ReadRequest[]): void {
   }
 }
 
-/** The leader's part. */
+/** Handles a read request on the leader. */
 function ask(paxos: PaxosState, question: ReadQuestion): void {
-  // What was open when it took over may have been chosen, and answered to somebody, long ago.
+  // Slots that were undecided when this leader took over may already be chosen and acknowledged to a client.
   if (paxos.log.chosenTo < paxos.recoverTo) {
     paxos.earlyReads.push(question);
     sayAsked(paxos, question, 0);
@@ -42,14 +45,17 @@ function ask(paxos: PaxosState, question: ReadQuestion): void {
     confirm(paxos, { ...question, round: paxos.confirmedRound, atIndex });
     return;
   }
-  // Reads that come while a round is under way share the next one.
+  // Reads that arrive while a round is in flight share the next round.
   const isFirst = paxos.pendingReads.length === 0;
   paxos.pendingReads.push({ ...question, round: paxos.round + 1, atIndex });
   sayAsked(paxos, question, paxos.round + 1);
   if (isFirst) startRound(paxos);
 }
 
-/** Where everybody counts acceptances, others may have served what is chosen before the leader knows of it: any open slot may be that. */
+/**
+ * Returns the index that a read must wait for. When every node counts acceptances, another node may serve a
+ * chosen value before the leader learns of it, so the read waits for all proposed slots.
+ */
 function readableAt({ log, options }: PaxosState): LogIndex {
   return options.learning === 'everybody' ? log.lastIndex : log.chosenTo;
 }
@@ -65,13 +71,16 @@ function confirm(paxos: PaxosState, { mode, ids, asker, atIndex, round }: Pendin
   if (asker !== undefined) answer(paxos, asker, { index: atIndex });
 }
 
-/** The chosen prefix has grown: perhaps far enough. */
+/** Resumes the reads that were waiting for recovery, if the chosen prefix has reached `recoverTo`. */
 export function askEarlyReads(paxos: PaxosState): void {
   if (paxos.earlyReads.length === 0 || paxos.log.chosenTo < paxos.recoverTo) return;
   for (const question of paxos.earlyReads.splice(0)) ask(paxos, question);
 }
 
-/** Somebody has answered a round. */
+/**
+ * Called when a peer acknowledges a heartbeat round. Confirms reads and renews the lease if a quorum has now
+ * done so.
+ */
 export function noteRoundAnswered(paxos: PaxosState): void {
   const confirmed = answeredByQuorum(paxos);
   if (confirmed <= paxos.confirmedRound) return;
@@ -89,7 +98,10 @@ export function noteRoundAnswered(paxos: PaxosState): void {
   if (pending.length > 0 && pending[0]!.round > paxos.round) startRound(paxos);
 }
 
-/** The newest round that as many acceptors have answered as it takes to accept; the leader itself answers at once. */
+/**
+ * Returns the latest round that an accept quorum has acknowledged. The leader counts as having acknowledged
+ * every round.
+ */
 function answeredByQuorum({ round, peers, quorums }: PaxosState): number {
   const rounds = [round];
   for (const { votes, answeredRound } of peers.values()) if (votes) rounds.push(answeredRound);
@@ -101,12 +113,15 @@ export function noteRoundSent(paxos: PaxosState): void {
   if (paxos.roundSentAt.length > ROUNDS_MAX) paxos.roundSentAt.shift();
 }
 
-/** The lease runs from the sending of the newest round that a quorum answered, shortened by the clock bound. */
+/**
+ * True if the lease is valid. It starts when the latest confirmed round was sent, and is shortened by the
+ * clock drift bound.
+ */
 export function holdsLease({ options, now, confirmedAt }: PaxosState): boolean {
   return options.reads === 'lease' && now < confirmedAt + leaseMs(options);
 }
 
-/** Says when the lease was gained or lost since it was looked at last. */
+/** Records a transition if the lease was gained or lost since the last check. */
 export function updateLease(paxos: PaxosState, reason: string): void {
   if (paxos.options.reads !== 'lease') return;
   const held = paxos.role === 'leader' && holdsLease(paxos);
@@ -116,7 +131,7 @@ export function updateLease(paxos: PaxosState, reason: string): void {
   paxos.out.transitions.push({ kind: 'lease', held, forMs, reason });
 }
 
-/** Whoever does not lead asks the leader up to where it must have applied. */
+/** Asks the leader for the index that this node must apply before it serves the reads. */
 function forward(paxos: PaxosState, question: ReadQuestion): void {
   const { leader, id, promise: term } = paxos;
   if (leader === null) {
@@ -135,8 +150,8 @@ function forward(paxos: PaxosState, question: ReadQuestion): void {
 }
 
 /**
- * An answer may outlive the incarnation that asked, so each begins counting somewhere else: an old answer must not pass for
- * that to a newer question.
+ * Returns the next ReadIndex request id. Each incarnation starts at a random id, so that a late reply to an
+ * earlier incarnation cannot match a new request.
  */
 function nextContext(paxos: PaxosState): number {
   if (paxos.lastReadContext === 0) paxos.lastReadContext = Math.floor(paxos.random() * READ_CONTEXTS);
@@ -171,7 +186,7 @@ export function handleReadIndexReply(paxos: PaxosState, { from, body }: ReadInde
   for (const id of ids) paxos.out.reads.push({ id, atIndex: index });
 }
 
-/** The leader has changed: whatever was asked of the last one gets no answer. */
+/** Rejects all pending reads after a leader change, because the old leader will not confirm them. */
 export function endReads(paxos: PaxosState): void {
   const ended: ReadQuestion[] = [...paxos.pendingReads.splice(0), ...paxos.earlyReads.splice(0)];
   for (const { ids } of paxos.forwardedReads.splice(0)) ended.push({ mode: 'read-index', ids });

@@ -1,4 +1,4 @@
-/** Multi-Paxos as one record: what the lab must know to run it. */
+/** The protocol definition of Multi-Paxos. */
 import type { Protocol } from '../protocol-record.ts';
 import { PAXOS_REFUSES } from './operator-commands.ts';
 import {
@@ -18,7 +18,7 @@ export const PAXOS: Protocol<PaxosOptions, PaxosBug> = {
   create: createPaxos,
   options: {
     forms: PAXOS_OPTION_FORMS,
-    // As Raft has them, so that every difference that shows is one of the protocols.
+    // The same timers as Raft, so that any difference in results comes from the protocol itself.
     defaults: { ...PAXOS_DEFAULTS, electionTimeoutMs: { min: 150, max: 300 }, heartbeatMs: 75 },
     resolve: resolvePaxosOptions,
     flaw: flawOfPaxosOptions,

@@ -1,6 +1,7 @@
 /**
- * Multi-Paxos as a pure state machine: Lamport, "Paxos Made Simple", 2001 (plain section numbers in this folder are that paper's), with what it
- * leaves open as in van Renesse and Altinbuken, "Paxos Made Moderately Complex", 2015, and Chandra and others, "Paxos Made Live", 2007.
+ * Multi-Paxos as a pure state machine, based on Lamport, "Paxos Made Simple", 2001 (bare section numbers in
+ * this folder refer to that paper). Details that it leaves open follow van Renesse and Altinbuken, "Paxos
+ * Made Moderately Complex", 2015, and Chandra et al., "Paxos Made Live", 2007.
  */
 import { invariant } from '../invariant.ts';
 import type { Effects, Input, MachineAnswer, Message, Milliseconds } from '../replica.ts';
@@ -25,16 +26,19 @@ import { resetElectionTimer, type PaxosState } from './state.ts';
 export type { PaxosConfig } from './initial-state.ts';
 
 /**
- * A replica as it comes up: a follower with the promise that it persisted, its election timer running.
+ * Creates a replica. It starts as a follower with its persisted promise and a running election timer.
  *
- * @throws RangeError when an option or the configuration makes no sense
- * @throws Error that names the row when what was persisted is damaged
+ * @throws RangeError if an option or the configuration is invalid.
+ * @throws Error that names the row if the persisted state is corrupt.
  */
 export function createPaxos(config: PaxosConfig): WatchedReplica {
   return new Paxos(initialPaxos(config));
 }
 
-/** No object with getters of its own: each of those has its own shape in V8, which makes every use of it slow and keeps it from being collected. */
+/**
+ * This is a class because V8 gives each object literal with getters its own hidden class, which slows down
+ * every access and delays garbage collection.
+ */
 class Paxos implements WatchedReplica {
   readonly #paxos: PaxosState;
 
@@ -93,7 +97,10 @@ function dispatch(paxos: PaxosState, input: Input): void {
   }
 }
 
-/** A timeout fed before the deadline, because the host's timer was early or the deadline has moved, does nothing. */
+/**
+ * Handles a timeout. It does nothing before the deadline, which happens if the host's timer fired early or
+ * the deadline moved.
+ */
 function onTimeout(paxos: PaxosState): void {
   if (paxos.deadline === undefined || paxos.now < paxos.deadline) return;
   if (paxos.role === 'leader') heartbeat(paxos);
@@ -104,7 +111,7 @@ function onTimeout(paxos: PaxosState): void {
     });
 }
 
-/** Its own promise and its own acceptances count once they are durable. */
+/** Counts the node's own promise and acceptances once they are durable. */
 function onPersisted(paxos: PaxosState, id: number): void {
   const { slots, ownBallot } = notePersisted(paxos, id);
   if (ownBallot === paxos.promise) countOwnPromise(paxos);
@@ -114,7 +121,10 @@ function onPersisted(paxos: PaxosState, id: number): void {
   extendPrefix(paxos);
 }
 
-/** A candidate may have waited for the snapshot, and a leader for the slots that it covers. */
+/**
+ * Handles a state machine response. A candidate may be waiting for the snapshot, and a leader for the slots
+ * that it covers.
+ */
 function onMachine(paxos: PaxosState, answer: MachineAnswer): void {
   if (!heedMachine(paxos, answer)) return;
   forgetCounted(paxos);
@@ -151,7 +161,7 @@ function handle(paxos: PaxosState, message: PaxosMessage): void {
       resetElectionTimer(paxos, true);
       return evaluate(paxos);
     case 'InstallSnapshot':
-      // While it comes, a candidate need not begin anew.
+      // A candidate does not start a new ballot while it is receiving a snapshot.
       if (handleInstallSnapshot(paxos, message) && paxos.role === 'candidate')
         resetElectionTimer(paxos, true);
       return;

@@ -1,4 +1,4 @@
-/** Reads what an earlier incarnation wrote (see `persistence.ts`), and refuses what cannot be it. */
+/** Reads and validates the rows that an earlier incarnation wrote (see `persistence.ts`). */
 import { readConfiguration } from '../configuration.ts';
 import type { Entry, LogIndex, Row, Term } from '../replica.ts';
 import type { LogStart } from '../status.ts';
@@ -10,16 +10,16 @@ export interface RestoredReplica {
   readonly promise: Term;
   readonly log: SlotLog;
   readonly snapshot: PaxosMark | null;
-  /** Every slot up to here was known to be chosen. */
+  /** Every slot up to this one was known to be chosen. */
   readonly chosenTo: LogIndex;
 }
 
 type Fields = { readonly [field: string]: unknown };
 
 /**
- * The rows may come in any order.
+ * Restores a replica's persistent state. The rows may be in any order.
  *
- * @throws Error that names the row when one is missing or malformed
+ * @throws Error that names the row if one is missing or malformed.
  */
 export function restoreReplica(rows: readonly Row[]): RestoredReplica {
   const log = new SlotLog();
@@ -40,7 +40,12 @@ export function restoreReplica(rows: readonly Row[]): RestoredReplica {
   return { promise, log, snapshot, chosenTo: Math.max(chosenTo, snapshot?.index ?? 0) };
 }
 
-/** @throws Error when the log holds what was accepted above the promise: then the promise is not the one that was written last */
+/**
+ * Checks that no slot was accepted in a ballot above the promise, which would mean that the stored promise is
+ * out of date.
+ *
+ * @throws Error if there is such a slot.
+ */
 export function assertPromised({ promise, log }: RestoredReplica): void {
   for (const { first, ballot = 0 } of log.runs)
     if (ballot > promise)

@@ -1,11 +1,14 @@
-/** Promises and the roles that come and go with them. */
+/** Role changes in Multi-Paxos, and the promise changes that cause them. */
 import { reasonFields, type Reason } from '../reasons.ts';
 import type { NodeId, Role, Term } from '../replica.ts';
 import { invariant } from '../invariant.ts';
 import { endReads } from './reads.ts';
 import { resetElectionTimer, whoLeads, type PaxosState } from './state.ts';
 
-/** The promise rises, on disk before anybody hears of it. Who proposes in a lower ballot is outbid: its own acceptor would refuse it. */
+/**
+ * Raises the promise, which is persisted before any reply is sent. A candidate or leader with a lower ballot
+ * steps down, because its own acceptor would now reject it.
+ */
 export function raisePromise(paxos: PaxosState, ballot: Term, reason: string): void {
   invariant(ballot > paxos.promise, 'a promise is never taken back');
   leaveOffice(paxos, reason);
@@ -16,7 +19,7 @@ export function raisePromise(paxos: PaxosState, ballot: Term, reason: string): v
   changeLeader(paxos, null);
 }
 
-/** `leader` leads a ballot that is not below the promise. */
+/** Follows `leader`, whose ballot must not be lower than the promise. */
 export function followLeader(paxos: PaxosState, leader: NodeId, ballot: Term, reason: string): void {
   const stood = isProposing(paxos);
   if (ballot > paxos.promise) paxos.rules.raisePromise(paxos, ballot, reason);
@@ -26,7 +29,10 @@ export function followLeader(paxos: PaxosState, leader: NodeId, ballot: Term, re
   resetElectionTimer(paxos, !stood);
 }
 
-/** A value that was taught was accepted in `ballot`: a lower one has nothing to propose any more. */
+/**
+ * Raises the promise to the ballot of a value received through catch-up, because lower ballots can no longer
+ * propose anything.
+ */
 export function heedTaught(paxos: PaxosState, ballot: Term, reason: string): void {
   if (ballot <= paxos.promise) return;
   const stood = isProposing(paxos);
@@ -34,20 +40,26 @@ export function heedTaught(paxos: PaxosState, ballot: Term, reason: string): voi
   if (stood) resetElectionTimer(paxos);
 }
 
-/** Somebody has promised a higher ballot: whoever proposes in a lower one draws a new timeout and waits. */
+/**
+ * Handles a rejection that reports a higher ballot. A candidate or leader steps down and waits for a new
+ * election timeout.
+ */
 export function outbid(paxos: PaxosState, ballot: Term, reason: string): void {
   paxos.seen = Math.max(paxos.seen, ballot);
   if (isProposing(paxos)) stepDown(paxos, reason);
 }
 
-/** A candidate or leader gives up its ballot. */
+/** Makes a candidate or leader abandon its ballot. */
 export function stepDown(paxos: PaxosState, reason: string): void {
   leaveOffice(paxos, reason);
   changeLeader(paxos, null);
   resetElectionTimer(paxos);
 }
 
-/** Also says an attempt begun anew: a role transition from candidate to candidate. */
+/**
+ * Changes the role and records the transition. A candidate that starts another ballot is recorded as
+ * candidate to candidate.
+ */
 export function changeRole(paxos: PaxosState, to: Role, reason: string | Reason): void {
   const from = paxos.role;
   if (from === to && to !== 'candidate') return;
@@ -64,7 +76,7 @@ export function changeLeader(paxos: PaxosState, leader: NodeId | null, ballot = 
   if (leader !== paxos.id) endReads(paxos);
 }
 
-/** Back to being a follower, if it was anything else; the timer is left to whoever asks. */
+/** Turns a candidate or leader back into a follower. The caller is responsible for the timer. */
 function leaveOffice(paxos: PaxosState, reason: string): void {
   if (!isProposing(paxos)) return;
   if (paxos.role === 'leader') abandonProposals(paxos, reason);
@@ -79,7 +91,10 @@ function isProposing({ role }: PaxosState): boolean {
   return role === 'candidate' || role === 'leader';
 }
 
-/** What this leader proposed and did not see chosen may still be chosen in a later ballot, or never. What waited was proposed to nobody. */
+/**
+ * Replies to a former leader's clients. Commands that were proposed but not seen as chosen have an unknown
+ * outcome. Queued commands were never proposed, so they are redirected.
+ */
 function abandonProposals(paxos: PaxosState, reason: string): void {
   const { log, id, promise } = paxos;
   for (let index = log.chosenTo + 1; index <= log.lastIndex; index++) {

@@ -1,6 +1,6 @@
 /**
- * The decisions that safety hangs on, each in one place and by its name. The replica asks this table instead of deciding inline, so that a
- * planted bug can stand in for one of them while a sound replica carries no trace of bugs.
+ * The safety-critical decisions of Multi-Paxos, as a table of named rules. The replica calls these instead of
+ * deciding inline, so a planted bug can replace one rule without adding any bug-specific code to the replica.
  */
 import type { LogIndex, Term } from '../replica.ts';
 import { obey, reportFrom } from './acceptor.ts';
@@ -12,25 +12,31 @@ import type { Slot } from './slots.ts';
 import type { PaxosState } from './state.ts';
 
 export interface Rules extends LearnerRules {
-  /** Holds an Accept or Heartbeat against the promise. @returns whether it is to be obeyed */
+  /** Checks an Accept or Heartbeat against the promise. Returns true if the message should be processed. */
   obeys(paxos: PaxosState, message: Accept | Heartbeat): boolean;
-  /** The ballot of an Accept or Heartbeat is above the promise. */
+  /** Called when the ballot of an Accept or Heartbeat is higher than the promise. */
   raisePromise(paxos: PaxosState, ballot: Term, reason: string): void;
   sendPromise(paxos: PaxosState, message: Promised): void;
   sendAccepted(paxos: PaxosState, message: Accepted): void;
-  /** A ballot of its own was begun, and Prepares are about to leave. */
+  /** Persists the candidate's new ballot before its Prepare messages are sent. */
   keepOwnBallot(paxos: PaxosState): void;
-  /** Whether a candidate counts this promise for its present ballot. */
+  /** True if a candidate counts this promise towards its current ballot. */
   countsPromise(paxos: PaxosState, message: Promised): boolean;
-  /** What an acceptor tells of slots from `from` on. */
+  /** Returns what an acceptor reports in a Promise for the slots from `from` onwards. */
   report(paxos: PaxosState, from: LogIndex): PromiseBody;
-  /** The value that must be proposed for a slot of which this was reported; undefined: any. */
+  /** Returns the reported value that must be proposed in a slot, or undefined if any value is safe. */
   safeValue(reported: readonly AcceptedEntry[]): AcceptedEntry | undefined;
-  /** Whether the leader of `ballot`, who calls a slot chosen, speaks of the value that stands there. */
+  /**
+   * True if the locally stored value is the one that the leader of `ballot` means when it announces the slot
+   * as chosen.
+   */
   vouchesFor(slot: Slot, ballot: Term): boolean;
-  /** What to take for the value of a slot that is chosen and not held; undefined: it is learned first. */
+  /**
+   * Returns the value to use for a chosen slot that is missing locally, or undefined to fetch it through
+   * catch-up.
+   */
   atHole(paxos: PaxosState, index: LogIndex): Slot | undefined;
-  /** Whether reads asked for now need a round of heartbeats that begins now. */
+  /** True if a new read has to wait for a new heartbeat round. */
   readNeedsRound(paxos: PaxosState): boolean;
 }
 
@@ -42,9 +48,9 @@ export const SOUND_LEARNER: LearnerRules = {
 export const SOUND: Rules = {
   ...SOUND_LEARNER,
   obeys: obey,
-  // Else a node that missed a Prepare would accept what its leader's predecessor sent late.
+  // Otherwise, a node that missed a Prepare would accept a delayed Accept from the previous leader.
   raisePromise,
-  // Paxos Made Simple §2.5: an acceptor records what it answers before it does.
+  // An acceptor persists its response before sending it (Paxos Made Simple §2.5).
   sendPromise: sendWhenDurable,
   sendAccepted: sendWhenDurable,
   keepOwnBallot(paxos) {

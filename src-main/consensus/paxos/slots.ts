@@ -4,20 +4,29 @@ import type { ChainHash, Entry, LogIndex, Term } from '../replica.ts';
 import type { AcceptedEntry } from './messages.ts';
 import type { LogStart, LogView, TermRun } from '../status.ts';
 
-/** A value as one node holds it. `entry.term` is the ballot in which the value was first proposed, and names it together with the slot. */
+/**
+ * A value as stored on one node. `entry.term` is the ballot in which the value was first proposed. Together
+ * with the slot index, it identifies the value.
+ */
 export interface Slot {
   readonly entry: Entry;
-  /** In which it was accepted here last; of a value that was taught, in which the teacher had it. */
+  /**
+   * The ballot in which this node last accepted the value. For a value received through catch-up, this is the
+   * sender's ballot for it.
+   */
   readonly ballot: Term;
   chosen: boolean;
-  /** On disk, as far as the host has said. */
+  /** True once the host has reported the slot as durable. */
   durable: boolean;
 }
 
-/** Slots behind the chosen prefix that a log may reach. Windows are smaller, and whoever lags further learns before it accepts. */
+/**
+ * How far the log may extend past the chosen prefix. Leader windows are smaller, so a node that lags further
+ * must catch up before it accepts.
+ */
 export const SLOTS_AHEAD_MAX = 1_000_000;
 
-/** As it is told to others. */
+/** Converts a slot to the form used in messages. */
 export function acceptedEntry({ entry, ballot }: Slot): AcceptedEntry {
   return { ...entry, ballot };
 }
@@ -25,13 +34,14 @@ export function acceptedEntry({ entry, ballot }: Slot): AcceptedEntry {
 const EMPTY: LogStart = { index: 0, term: 0, hash: EMPTY_LOG_HASH };
 
 /**
- * The log in memory, 1-based. It may have holes. What is chosen without one is its prefix, which alone is applied and has chain hashes:
- * they are of values, so that they agree on all nodes though each accepted a value in another ballot.
+ * The in-memory Paxos log. It is 1-based and may have gaps. Only the chosen prefix, the chosen slots before
+ * the first gap, is applied and has chain hashes. The hashes exclude the accepting ballot, so they match on
+ * all nodes.
  */
 export class SlotLog implements LogView {
   #start: LogStart = EMPTY;
   #slots: (Slot | undefined)[] = [];
-  /** Chain hashes of the prefix, behind the start. */
+  /** The chain hashes of the chosen prefix, starting after `start`. */
   #hashes: ChainHash[] = [];
   #runs: readonly TermRun[] | undefined;
 
@@ -39,7 +49,7 @@ export class SlotLog implements LogView {
     return this.#start;
   }
 
-  /** The highest slot that is held. */
+  /** The highest stored slot. */
   get lastIndex(): LogIndex {
     return this.#start.index + this.#slots.length;
   }
@@ -48,7 +58,7 @@ export class SlotLog implements LogView {
     return this.termAt(this.lastIndex);
   }
 
-  /** Every slot up to here is known to be chosen. */
+  /** Every slot up to this one is known to be chosen. */
   get chosenTo(): LogIndex {
     return this.#start.index + this.#hashes.length;
   }
@@ -84,25 +94,28 @@ export class SlotLog implements LogView {
     const { index } = slot.entry;
     invariant(index > this.#start.index, 'a compacted slot is chosen and never written again');
     const place = index - this.#start.index - 1;
-    // No array with real holes: V8 makes those slow for good.
+    // Fill gaps with undefined, because V8 permanently deoptimizes sparse arrays.
     while (this.#slots.length < place) this.#slots.push(undefined);
     this.#slots[place] = slot;
     this.#runs = undefined;
   }
 
-  /** The prefix grows over all that is known to be chosen. @returns where it ends */
+  /** Extends the chosen prefix over consecutive chosen slots and returns its new end. */
   extendPrefix(): LogIndex {
     for (let slot = this.at(this.chosenTo + 1); slot?.chosen === true; slot = this.at(this.chosenTo + 1))
       this.#hashes.push(chainHash(this.hashAt(this.chosenTo), slot.entry));
     return this.chosenTo;
   }
 
-  /** Removes every slot up to `to`, which is in the prefix and becomes the start. */
+  /** Removes all slots up to `to`, which must be in the chosen prefix and becomes the new start. */
   compactTo(to: LogIndex): void {
     this.restartAt({ index: to, term: this.termAt(to), hash: this.hashAt(to) });
   }
 
-  /** The log begins behind `start`, a snapshot's. What stands behind it stays: it was accepted, and others count on that. */
+  /**
+   * Moves the start of the log to a snapshot. Later slots are kept, because other nodes rely on those
+   * acceptances.
+   */
   restartAt({ index, term, hash }: LogStart): void {
     const gone = index - this.#start.index;
     this.#slots = this.#slots.slice(gone);
@@ -111,7 +124,7 @@ export class SlotLog implements LogView {
     this.#runs = undefined;
   }
 
-  /** Forgets what stands behind `kept`: only a planted bug does. */
+  /** Discards the slots after `kept`. Only a planted bug does this. */
   dropBehind(kept: LogIndex): void {
     this.#slots.length = Math.min(this.#slots.length, kept - this.#start.index);
     this.#runs = undefined;

@@ -1,11 +1,17 @@
-/** Teaching what is compacted: a snapshot, one chunk at a time, the next one where the other node says. */
+/**
+ * Sends a snapshot to a node that needs compacted slots. It sends one chunk at a time, at the offset that the
+ * receiver requests.
+ */
 import { invariant } from '../invariant.ts';
 import type { MachineAnswer, NodeId } from '../replica.ts';
 import { isChunkDue, nextChunk, type OutgoingSnapshot } from '../snapshot-chunks.ts';
 import type { LearnerState } from './learner-state.ts';
 import type { InstallSnapshotReply } from './messages.ts';
 
-/** `peer` has asked for slots that are compacted, perhaps for the second time. */
+/**
+ * Starts or resumes sending the snapshot to `peer`, which has requested compacted slots. The request may be a
+ * retry.
+ */
 export function sendSnapshot(learner: LearnerState, peer: NodeId): void {
   const { snapshot, sending, now, options } = learner;
   invariant(snapshot !== null, 'a log is compacted only behind a snapshot');
@@ -32,7 +38,7 @@ export function handleChunk(
   const going = sending.get(to);
   if (going?.index !== answer.index) return;
   if (snapshot?.index !== answer.index || answer.kind === 'chunk-gone') {
-    // A newer one has taken its place, or will: whoever still wants it asks again.
+    // A newer snapshot has replaced this one, or is about to. The peer will ask again if it still needs one.
     sending.delete(to);
     say(learner, to, going, 'abandoned', `the image of entry ${answer.index} is there no more`);
     return;
@@ -56,7 +62,7 @@ export function handleInstallSnapshotReply(
     say(learner, from, going, installed ? 'sent' : 'abandoned', reason);
     return;
   }
-  // An answer that came twice asks for what is under way already.
+  // Ignore a duplicate reply that requests the chunk already in flight.
   if (next === going.offset && !isChunkDue(going, learner.now, learner.options.electionTimeoutMs.min)) return;
   going.offset = next;
   askForChunk(learner, from, going);

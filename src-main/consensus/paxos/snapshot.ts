@@ -1,4 +1,7 @@
-/** Snapshots and what they let go of: each node saves its own, and takes one from whoever teaches it where the log there is compacted. */
+/**
+ * Saving and installing Paxos snapshots. Each node saves its own snapshots, and receives one during catch-up
+ * if the sender has compacted the slots that it needs.
+ */
 import type { LogIndex, MachineAnswer, NodeId, Term } from '../replica.ts';
 import { incomingSnapshot, isSameSnapshot, takeChunk } from '../snapshot-chunks.ts';
 import { extendPrefix } from './learner.ts';
@@ -12,7 +15,7 @@ import {
 import type { InstallSnapshot, InstallSnapshotReplyBody } from './messages.ts';
 import { compactLog, dropBehind, installMark } from './persistence.ts';
 
-/** Everything up to `applied` has been applied: enough for a snapshot? */
+/** Saves a snapshot if enough entries were applied since the last one. */
 export function snapshotIfDue(learner: LearnerState): void {
   const { snapshotEveryEntries } = learner.options;
   if (snapshotEveryEntries === 0) return;
@@ -29,13 +32,13 @@ export function snapshotByHand(learner: LearnerState): void {
 }
 
 function save(learner: LearnerState): void {
-  // One from another node may be on its way into the state machine.
+  // The state machine may be about to restore a snapshot from another node.
   if (learner.savingSnapshot > 0 || learner.applied <= learner.log.start.index) return;
   learner.savingSnapshot = learner.applied;
   learner.out.machine.push({ kind: 'save-snapshot', index: learner.applied });
 }
 
-/** The image is durable: the log before it may go, but for what lagging nodes may want. */
+/** Called when a snapshot is durable. Compacts the log, but keeps recent entries for lagging nodes. */
 export function handleSaved(
   learner: LearnerState,
   { index, bytes }: Extract<MachineAnswer, { kind: 'snapshot-saved' }>,
@@ -58,7 +61,7 @@ function highestBallotTo({ log, snapshot }: LearnerState, to: LogIndex): Term {
   return highest;
 }
 
-/** @returns whether it is on its way */
+/** Handles a snapshot chunk. Returns true if the transfer is in progress. */
 export function handleInstallSnapshot(learner: LearnerState, { from, body }: InstallSnapshot): boolean {
   const { lastIndex: index, lastTerm: term, hash, configuration, ballot, offset, data, total } = body;
   if (index <= learner.log.chosenTo) {
@@ -68,7 +71,7 @@ export function handleInstallSnapshot(learner: LearnerState, { from, body }: Ins
   const incoming = takeUp(learner, { index, term, hash, configuration, ballot }, total);
   incoming.from = from;
   if (incoming.keeping) return false;
-  // Nobody else need be asked.
+  // The transfer counts as a pending catch-up request, so no other node is asked.
   learner.asked = { of: from, at: learner.now };
   if (takeChunk(incoming, offset, data)) sayReceiving(learner, incoming);
   if (incoming.received < total) {
@@ -102,9 +105,10 @@ function sayReceiving(
 }
 
 /**
- * The image is durable: the slots up to it give way to it, and the state follows once that is durable too.
+ * Called when a received snapshot is durable. It replaces the slots that it covers, and the state machine is
+ * restored once that write is durable too.
  *
- * @returns false for one that is wanted no more
+ * @returns False if this is not the snapshot that is being received.
  */
 export function handleKept(learner: LearnerState, index: LogIndex): boolean {
   const { incoming } = learner;

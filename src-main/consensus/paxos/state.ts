@@ -1,4 +1,7 @@
-/** Everything that a replica of Multi-Paxos knows, and what one step has decided so far. The rules work on this record. */
+/**
+ * The complete state of a Multi-Paxos replica, including the effects collected in the current step. The
+ * protocol functions operate on this object.
+ */
 import type { Reason } from '../reasons.ts';
 import type { LogIndex, Milliseconds, NodeId, Proposal, ReadId, ReadMode, Term } from '../replica.ts';
 import { mayVote, type LearnerState } from './learner-state.ts';
@@ -6,22 +9,22 @@ import type { AcceptedEntry } from './messages.ts';
 import type { PaxosOptions } from './options.ts';
 import type { Rules } from './rules.ts';
 
-/** What a candidate has heard from one acceptor. */
+/** The values that one acceptor has reported to a candidate. */
 export interface Report {
   readonly entries: Map<LogIndex, AcceptedEntry>;
-  /** The highest slot that it called chosen. */
+  /** The highest slot that the acceptor reported as chosen. */
   chosenTo: LogIndex;
-  /** The slot from which the next part must go on; null once it is complete. */
+  /** The slot at which the next part must start, or null once the report is complete. */
   next: LogIndex | null;
 }
 
-/** Who accepted a slot, in the highest ballot heard of. */
+/** The nodes that accepted a slot in the highest ballot seen for it. */
 export interface Tally {
   readonly ballot: Term;
   readonly by: Set<NodeId>;
 }
 
-/** An Accept that has no answer yet. */
+/** An Accept that has not been acknowledged yet. */
 export interface SentAccept {
   readonly first: LogIndex;
   readonly last: LogIndex;
@@ -30,34 +33,34 @@ export interface SentAccept {
   readonly at: Milliseconds;
 }
 
-/** What a leader knows of another node. */
+/** A leader's view of another node. */
 export interface Peer {
   readonly id: NodeId;
-  /** Accepts, and does not only learn. */
+  /** True for a voter, false for a learner. */
   readonly votes: boolean;
-  /** The first slot that it was never sent. */
+  /** The first slot that has never been sent to this peer. */
   next: LogIndex;
-  /** Oldest first. */
+  /** Unacknowledged Accept messages, oldest first. */
   inFlight: SentAccept[];
   heardAt: Milliseconds;
-  /** The newest round of heartbeats that it answered. */
+  /** The latest heartbeat round that the peer acknowledged. */
   answeredRound: number;
 }
 
-/** Reads that came together: this replica's own clients', or those of another node. */
+/** A batch of reads, either from this node's clients or forwarded by another node. */
 export interface ReadQuestion {
   readonly mode: ReadMode;
   readonly ids: readonly ReadId[];
   readonly asker?: { readonly peer: NodeId; readonly context: number };
 }
 
-/** Reads that wait until a quorum has answered the round. */
+/** Reads that wait for a quorum to acknowledge a heartbeat round. */
 export interface PendingReads extends ReadQuestion {
   readonly round: number;
   readonly atIndex: LogIndex;
 }
 
-/** Reads that were passed on to the leader. */
+/** Reads that were forwarded to the leader. */
 export interface ForwardedReads {
   readonly context: number;
   readonly ids: readonly ReadId[];
@@ -67,39 +70,57 @@ export interface PaxosState extends LearnerState {
   options: PaxosOptions;
   readonly rules: Rules;
 
-  /** The election timeout of a follower or candidate, the next heartbeat of a leader; undefined without a vote. */
+  /**
+   * The election deadline of a follower or candidate, or a leader's next heartbeat. Undefined for a
+   * non-voter.
+   */
   deadline: Milliseconds | undefined;
-  /** The election timeout drawn last. */
+  /** The most recent random election timeout. */
   electionTimeoutMs: Milliseconds;
-  /** Nothing below this ballot is accepted any more, in any slot. That of a candidate or leader is its own. */
+  /**
+   * The promised ballot. Lower ballots are rejected in every slot. A candidate or leader has promised its own
+   * ballot.
+   */
   promise: Term;
   leader: NodeId | null;
-  /** When a leader was last heard, or, for a fresh start, might have been (Raft dissertation §6.4.1). */
+  /**
+   * When the node last heard from a leader. After a restart, this is the latest time that it could have (Raft
+   * dissertation §6.4.1).
+   */
   leaderHeardAt: Milliseconds;
-  /** Answers counted behind the chosen prefix. */
+  /** The acceptances counted for slots after the chosen prefix. */
   readonly tallies: Map<LogIndex, Tally>;
 
-  // Candidate
-  /** By acceptor, itself included, in order of arrival. */
+  // Candidate state
+  /** The report of each acceptor, including this node, in order of arrival. */
   readonly reports: Map<NodeId, Report>;
 
-  // Leader
-  /** Everybody else; empty unless leader. */
+  // Leader state
+  /** All other nodes. Empty unless this node is the leader. */
   readonly peers: Map<NodeId, Peer>;
-  /** The slot of the next command. */
+  /** The slot for the next command. */
   nextSlot: LogIndex;
-  /** Up to here others may know more than this leader did when it took over: reads wait for these slots. */
+  /**
+   * The last slot that may have been chosen before this leader took over. Reads wait until it is known to be
+   * chosen.
+   */
   recoverTo: LogIndex;
-  /** The round of heartbeats sent last, and when each round that is not yet answered by a quorum was sent. */
+  /**
+   * The latest heartbeat round. `roundSentAt` holds the send time of each round that no quorum has
+   * acknowledged yet.
+   */
   round: number;
   readonly roundSentAt: { round: number; at: Milliseconds }[];
-  /** The newest round that a quorum has answered, and when it was sent; -Infinity before the first. */
+  /**
+   * The latest round that a quorum has acknowledged. `confirmedAt` is its send time, or -Infinity before the
+   * first one.
+   */
   confirmedRound: number;
   confirmedAt: Milliseconds;
   leaseHeld: boolean;
-  /** Commands that wait for the window to move on. */
+  /** Commands that wait for a free slot in the window. */
   readonly waiting: Proposal[];
-  /** Characters proposed and not chosen, of `waiting` too. */
+  /** The size in characters of all commands that are not yet chosen, including those in `waiting`. */
   openBytes: number;
   readonly pendingReads: PendingReads[];
   /** Reads that wait until everything up to `recoverTo` is chosen. */
@@ -109,12 +130,12 @@ export interface PaxosState extends LearnerState {
   lastReadContext: number;
 }
 
-/** Why somebody who does not lead has nothing to decide. */
+/** Describes the known leader, as the reason why this node cannot handle a request. */
 export function whoLeads({ leader, promise }: PaxosState): string {
   return leader === null ? `no leader known in ballot ${promise}` : `${leader} leads ballot ${promise}`;
 }
 
-/** Why a client must ask another node. */
+/** Returns the reason for redirecting a client to another node. */
 export function redirection(paxos: PaxosState): Reason {
   const reason = whoLeads(paxos);
   return paxos.leader === null || paxos.leader === paxos.id
@@ -122,7 +143,10 @@ export function redirection(paxos: PaxosState): Reason {
     : { reason, reasonCode: 'other-leader' };
 }
 
-/** Draws a new election timeout and starts it, if there is a vote. Silent where the trace would drown: resets by heartbeats. */
+/**
+ * Restarts a voter's election timer with a new random timeout. Set `silent` for frequent resets, such as on
+ * heartbeats, which would flood the trace.
+ */
 export function resetElectionTimer(paxos: PaxosState, silent = false): void {
   if (!mayVote(paxos)) {
     paxos.deadline = undefined;

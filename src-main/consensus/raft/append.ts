@@ -9,7 +9,7 @@ import { appendEntry, sayAppended, truncateLog } from './persistence.ts';
 import { becomeFollower, changeLeader } from './roles.ts';
 import { refuse, resetElectionTimer, type RaftState } from './state.ts';
 
-/** The message's term is not ahead of the replica's. */
+/** Handles AppendEntries. The message's term must not be higher than the replica's. */
 export function handleAppendEntries(raft: RaftState, message: AppendEntries): void {
   if (message.term < raft.term) {
     refuseAppend(raft, message, `term ${message.term} is behind ${raft.term}`);
@@ -19,7 +19,8 @@ export function handleAppendEntries(raft: RaftState, message: AppendEntries): vo
   const { prevLogIndex, prevLogTerm, entries, leaderCommit } = message.body;
   const { lastIndex, start } = raft.log;
   if (prevLogIndex < start.index) {
-    // Everything up to the start is in a snapshot, so it is committed, and the leader has the same (Leader Completeness).
+    // Entries before the start of the log are in a snapshot. They are committed, so the leader has the same
+    // entries (Leader Completeness).
     reply(raft, message, { success: true, prevLogIndex, matchIndex: raft.commitIndex });
     return;
   }
@@ -40,10 +41,14 @@ export function handleAppendEntries(raft: RaftState, message: AppendEntries): vo
   reply(raft, message, { success: true, prevLogIndex, matchIndex });
 }
 
-/** The sender leads the current term. @returns false if somebody else is known to, and the message is refused */
+/**
+ * Accepts the sender as the leader of the current term. Returns false and rejects the message if the term
+ * already has a different leader.
+ */
 export function followLeader(raft: RaftState, { type, from, term }: Message): boolean {
   if (raft.leader !== null && raft.leader !== from) {
-    // Election Safety (§5.2) excludes it; a peer that breaks the protocol must not take this replica with it.
+    // Election Safety (§5.2) rules this out, but a peer that violates the protocol must not crash this
+    // replica.
     refuse(raft, type, from, `${raft.leader} leads term ${raft.term}`);
     return false;
   }
@@ -57,7 +62,10 @@ export function followLeader(raft: RaftState, { type, from, term }: Message): bo
   return true;
 }
 
-/** Skips what is already there, removes only what really conflicts, appends the rest (Figure 2, AppendEntries 3 and 4). */
+/**
+ * Skips entries that are already in the log, removes conflicting entries, and appends the rest (Figure 2,
+ * AppendEntries steps 3 and 4).
+ */
 function storeEntries(raft: RaftState, message: AppendEntries): void {
   const { log } = raft;
   const { entries } = message.body;

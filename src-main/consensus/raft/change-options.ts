@@ -1,19 +1,25 @@
-/** Other timers and options for a replica that runs, as far as they may change in flight. */
+/** Changes the timers and options of a running Raft replica. */
 import { resetElectionTimer, refuse, type RaftState } from './state.ts';
 import { flawOfLogChanges } from '../log-options.ts';
 import { changedOptions, type Changes } from '../protocol-record.ts';
 import { flawOfRaftOptions, type RaftOptions } from './options.ts';
 
-/** The options that a running Raft replica can change, with their new values. */
+/** New option values for a running Raft replica. */
 export type RaftOptionChanges = Changes<RaftOptions>;
 
-/** Why these changes cannot be made while replicas run, beginning with the option's name; undefined if they can. */
+/**
+ * Returns why the changes cannot be made at runtime, or undefined if they can. The message starts with the
+ * option's name.
+ */
 export function flawOfOptionChanges(options: RaftOptions, changes: RaftOptionChanges): string | undefined {
   const changed = changedOptions(options, changes);
   return flawOfLogChanges(options, changed) ?? flawOfRaftOptions(changed);
 }
 
-/** Goes by other options from now on, or says why not. A timer whose bounds change is armed anew. */
+/**
+ * Applies option changes, or records why they were rejected. The election timer is restarted if its bounds
+ * change.
+ */
 export function changeOptions(raft: RaftState, changes: RaftOptionChanges): void {
   const flaw = flawOfOptionChanges(raft.options, changes);
   if (flaw !== undefined) {

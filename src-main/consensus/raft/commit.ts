@@ -1,4 +1,4 @@
-/** When an entry counts as committed (§5.3, §5.4.2) and when it is given to the state machine. */
+/** Decides when an entry is committed (§5.3, §5.4.2) and when it is passed to the state machine. */
 import type { Entry, LogIndex } from '../replica.ts';
 import { invariant } from '../invariant.ts';
 import { noteConfigurationsCommitted } from './membership.ts';
@@ -8,8 +8,8 @@ import { askEarlyReads } from './reads.ts';
 import { configurationOf, type RaftState } from './state.ts';
 
 /**
- * Leader: commits the highest entry that a quorum holds durably, if the rule lets it; everything before it commits with it.
- * The leader counts only what its own disk has, and itself only if it has a vote.
+ * Advances the leader's commit index to the highest entry that is durable on a quorum, if the commit rule
+ * allows it. The leader counts itself only if it is a voter, and only for entries on its own disk.
  */
 export function advanceLeaderCommit(raft: RaftState): void {
   const candidate = Math.min(quorumValue(configurationOf(raft), raft.matchOf), raft.log.lastIndex);
@@ -21,7 +21,10 @@ export function advanceLeaderCommit(raft: RaftState): void {
   noteConfigurationsCommitted(raft, from);
 }
 
-/** Follower: the commit index is min(leaderCommit, index of the last entry known to equal the leader's). */
+/**
+ * Advances a follower's commit index to min(leaderCommit, index of the last entry known to match the
+ * leader's).
+ */
 export function advanceFollowerCommit(raft: RaftState, leaderCommit: LogIndex, lastNewIndex: LogIndex): void {
   const to = Math.min(leaderCommit, lastNewIndex);
   if (to <= raft.commitIndex) return;
@@ -31,8 +34,8 @@ export function advanceFollowerCommit(raft: RaftState, leaderCommit: LogIndex, l
 }
 
 /**
- * Committed entries not yet given out. They wait until they are on the own disk, so that a state machine is never
- * ahead of the log it would be restarted with.
+ * Returns the committed entries that are ready to apply. An entry waits until it is on the local disk, so
+ * that the state machine is never ahead of the log after a restart.
  */
 export function takeCommitted(raft: RaftState): Entry[] {
   const to = Math.min(raft.commitIndex, raft.durableIndex);

@@ -18,7 +18,10 @@ import {
   type RaftState,
 } from './state.ts';
 
-/** Stands for election, with a PreVote first where that is wanted. @returns whether it may */
+/**
+ * Starts an election, preceded by a PreVote if that option is on. Returns false if the node is not allowed to
+ * be a candidate.
+ */
 export function campaign(raft: RaftState, reason: string | Reason): boolean {
   if (!mayStand(raft)) {
     refuse(raft, 'campaign', raft.id, refusalToCampaign(raft));
@@ -36,7 +39,10 @@ function refusalToCampaign(raft: RaftState): string {
   return `the configuration knows ${raft.id} by the disk ${known}, not by ${raft.storageId}`;
 }
 
-/** Asks whether an election could be won, and changes nothing until a quorum says so (dissertation §9.6). */
+/**
+ * Asks the voters whether this node could win an election. The term does not change until a quorum agrees
+ * (dissertation §9.6).
+ */
 function startPreVote(raft: RaftState, reason: string | Reason): void {
   changeRole(raft, 'pre-candidate', reason);
   changeLeader(raft, null);
@@ -51,9 +57,10 @@ function startPreVote(raft: RaftState, reason: string | Reason): void {
 }
 
 /**
- * Enters a new term as a candidate, votes for itself and asks everybody else; the requests wait until the own vote is on disk.
+ * Becomes a candidate in a new term, votes for itself and requests the other votes. The requests are sent
+ * once its own vote is on disk.
  *
- * @param transfer the leader asked for it, so its followers may leave it
+ * @param transfer True if the leader requested the election, so that voters ignore leader stickiness.
  */
 export function startElection(raft: RaftState, why: string | Reason, transfer = false): void {
   invariant(raft.role !== 'leader', 'a leader does not stand for election');
@@ -85,8 +92,8 @@ function voteRequest(raft: RaftState, to: NodeId): RequestVoteBody {
 }
 
 /**
- * Why this replica stays with the leader it heard from and does not even look at the request, whose term it must not
- * enter then (dissertation §4.2.3); undefined where it looks.
+ * Leader stickiness: returns the reason to ignore a vote request because a leader is active, or undefined. If
+ * there is a reason, the replica must not adopt the request's term (dissertation §4.2.3).
  */
 export function loyalty(raft: RaftState, message: RequestVote | PreVote): string | undefined {
   if (message.body.transfer === true || !raft.rules.checksQuorum(raft)) return undefined;
@@ -97,12 +104,18 @@ export function loyalty(raft: RaftState, message: RequestVote | PreVote): string
   return `loyal to ${leader}, heard ${agoMs} ms ago`;
 }
 
-/** Within the shortest election timeout: that long a lease may rest on this replica. */
+/**
+ * True if a leader was heard from within the minimum election timeout. During that time, the leader's lease
+ * may depend on this replica.
+ */
 export function hearsLeader(raft: RaftState): boolean {
   return raft.now - raft.leaderHeardAt < raft.options.electionTimeoutMs.min;
 }
 
-/** Grants at most one vote a term, to whoever asks first with a log not behind the own. The message's term is not ahead. */
+/**
+ * Grants at most one vote per term, to the first candidate whose log is at least as up to date as the
+ * voter's. The message's term must not be higher than the replica's.
+ */
 export function handleRequestVote(raft: RaftState, message: RequestVote): void {
   const refusal = refusalOfVote(raft, message);
   if (refusal === undefined) grantVote(raft, message);
@@ -120,15 +133,18 @@ function refusalOfVote(raft: RaftState, message: RequestVote): string | Reason |
   return refusalOfDisk(raft, message.body) ?? refusalOfLog(raft, message.body);
 }
 
-/** A disk that was wiped has forgotten its votes and its log: whoever works on it has no say until it is let in anew. */
+/**
+ * Rejects the vote if this node's disk was replaced. The node has lost its votes and its log, so it cannot
+ * vote until it is added again.
+ */
 function refusalOfDisk(raft: RaftState, { disk }: RequestVoteBody): string | undefined {
-  // What counts is by which disk the candidate knows it; the own configuration may lag behind.
+  // Prefer the disk that the candidate expects, because the local configuration may be out of date.
   const known = disk ?? configurationOf(raft).storage[raft.id];
   if (raft.rules.isOwnDisk(raft.storageId, known)) return undefined;
   return `${raft.id} is known by the disk ${known}, and this is ${raft.storageId}`;
 }
 
-/** §5.4.1, and tikv/raft-rs for priorities. */
+/** Applies the election restriction (§5.4.1), and then priorities as in tikv/raft-rs. */
 function refusalOfLog(raft: RaftState, body: RequestVoteBody): string | Reason | undefined {
   const { lastLogIndex, lastLogTerm, priority = 0 } = body;
   const { lastIndex, lastTerm } = raft.log;
@@ -163,7 +179,7 @@ function grantVote(raft: RaftState, message: RequestVote): void {
   resetElectionTimer(raft);
 }
 
-/** Says how a RequestVote would be answered; gives no vote away and resets no timer. */
+/** Replies with how a RequestVote would be answered, without granting a vote or resetting the timer. */
 export function handlePreVote(raft: RaftState, message: PreVote): void {
   if (message.term < raft.term && !raft.rules.answersOldPreVote(raft, message)) {
     refuse(raft, message.type, message.from, `term ${message.term} is behind ${raft.term}`);
@@ -171,7 +187,7 @@ export function handlePreVote(raft: RaftState, message: PreVote): void {
   }
   const refusal = refusalOfPreVote(raft, message);
   if (refusal !== undefined) refuse(raft, message.type, message.from, refusal);
-  // A grant is for the term asked about, a refusal tells the own one (etcd-io/raft).
+  // As in etcd-io/raft, a grant carries the requested term and a rejection carries the voter's own term.
   const term = refusal === undefined ? message.term : raft.term;
   const body =
     refusal === undefined ? { granted: true } : { granted: false, reason: reasonFields(refusal).reason };
@@ -190,13 +206,18 @@ function refusalOfPreVote(raft: RaftState, message: PreVote): string | Reason | 
   return refusalOfDisk(raft, message.body) ?? refusalOfLog(raft, message.body);
 }
 
-/** The reply is of the current term. One that comes after the election is over changes nothing. */
+/**
+ * Counts a vote reply from the current term. A reply that arrives after the election has ended is ignored.
+ */
 export function handleRequestVoteReply(raft: RaftState, message: RequestVoteReply): void {
   if (raft.role !== 'candidate') return;
   countVote(raft, message.from, message.body.granted);
 }
 
-/** A grant is of the term after the own, a refusal of the own or an older one: newer ones have been obeyed before. */
+/**
+ * Counts a PreVote reply. A grant must be for the next term. A rejection has the current or an older term,
+ * because newer terms were handled earlier.
+ */
 export function handlePreVoteReply(raft: RaftState, message: PreVoteReply): void {
   if (raft.role !== 'pre-candidate') return;
   const { granted } = message.body;
@@ -204,7 +225,10 @@ export function handlePreVoteReply(raft: RaftState, message: PreVoteReply): void
   countVote(raft, message.from, granted);
 }
 
-/** Counts a vote, once a voter; with a majority of all voters, of both halves while joint, the candidate leads (§5.2, §6). */
+/**
+ * Counts one vote per voter. The candidate wins with a majority of the voters, or of both halves of a joint
+ * configuration (§5.2, §6).
+ */
 export function countVote(raft: RaftState, voter: NodeId, granted: boolean): void {
   const pre = raft.role === 'pre-candidate';
   invariant(pre || raft.role === 'candidate', 'only a candidate counts votes');

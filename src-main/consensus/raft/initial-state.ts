@@ -1,4 +1,6 @@
-/** A replica as it comes up: what its disk holds, and everything volatile as Figure 2 begins it. */
+/**
+ * Builds the initial state of a Raft replica from its persisted rows. Volatile state starts as in Figure 2.
+ */
 import type { LogIndex, SnapshotMark } from '../replica.ts';
 import { flawOfConfiguration, readConfiguration } from '../configuration.ts';
 import { noDecisions } from '../decisions.ts';
@@ -10,7 +12,7 @@ import { rulesWith, type RaftBug } from './planted-bugs.ts';
 import { restoreReplica } from './restore.ts';
 import { mayVote, resetElectionTimer, type RaftState } from './state.ts';
 
-/** Options that are left out have their defaults. */
+/** The configuration of a new replica. Omitted options use their defaults. */
 export type RaftConfig = ReplicaConfig<RaftOptionsGiven, RaftBug>;
 
 export function initialRaft(config: RaftConfig): RaftState {
@@ -47,7 +49,8 @@ export function initialRaft(config: RaftConfig): RaftState {
     durableIndex: log.lastIndex,
     pendingPersists: [],
     lastPersistId: 0,
-    // A lease may rest on what this replica answered before it went down (dissertation §6.4.1).
+    // A leader's lease may depend on a reply that this replica sent before it restarted (dissertation
+    // §6.4.1).
     leaderHeardAt: options.reads === 'lease' && term > 0 ? now : -Infinity,
     votes: new Map(),
     campaignTransfer: false,
@@ -86,7 +89,7 @@ function assertApplied(applied: LogIndex, snapshot: SnapshotMark | null, log: Ra
     );
 }
 
-/** The configuration of the beginning or of the snapshot, and those that later entries brought. */
+/** Returns the initial or snapshot configuration, followed by the configurations in later log entries. */
 function restoreConfigurations(
   { configuration, bug, applied }: RaftConfig,
   snapshot: SnapshotMark | null,

@@ -5,7 +5,10 @@ import type { LogStart, LogView, TermRun } from '../status.ts';
 
 const EMPTY: LogStart = { index: 0, term: 0, hash: EMPTY_LOG_HASH };
 
-/** The log in memory, 1-based (Figure 2), with the chain hash at each entry and the runs of equal term. */
+/**
+ * The in-memory Raft log, 1-based as in Figure 2. It also tracks the chain hash at each entry and the runs of
+ * entries with the same term.
+ */
 export class RaftLog implements LogView {
   #start: LogStart = EMPTY;
   #entries: Entry[] = [];
@@ -29,7 +32,7 @@ export class RaftLog implements LogView {
     return this.#runs;
   }
 
-  /** Whether the term of that entry is known. */
+  /** True if the term at `index` is known. */
   knows(index: LogIndex): boolean {
     return index >= this.#start.index && index <= this.lastIndex;
   }
@@ -51,7 +54,7 @@ export class RaftLog implements LogView {
     return entry;
   }
 
-  /** Entries `first..last`, both included. */
+  /** Returns entries `first..last`, inclusive. */
   slice(first: LogIndex, last: LogIndex): Entry[] {
     invariant(first > this.#start.index, 'entries that were compacted are not asked for');
     const { index } = this.#start;
@@ -71,7 +74,7 @@ export class RaftLog implements LogView {
     return hash;
   }
 
-  /** Removes every entry from `first` on. */
+  /** Removes entry `first` and all later entries. */
   truncateFrom(first: LogIndex): void {
     invariant(first > this.#start.index && first <= this.lastIndex, 'only entries that exist are truncated');
     const kept = first - this.#start.index - 1;
@@ -88,7 +91,7 @@ export class RaftLog implements LogView {
     }
   }
 
-  /** Removes every entry up to `to`, which becomes the start (§7). */
+  /** Removes all entries up to `to`, which becomes the new start (§7). */
   compactTo(to: LogIndex): void {
     invariant(to > this.#start.index && to <= this.lastIndex, 'only entries that exist are compacted');
     const start = { index: to, term: this.termAt(to), hash: this.hashAt(to) };
@@ -100,7 +103,7 @@ export class RaftLog implements LogView {
     if (run !== undefined && run.first <= to) run.first = to + 1;
   }
 
-  /** Empties the log, which then begins behind `start`. */
+  /** Empties the log, so that it begins after `start`. */
   restartAt(start: LogStart): void {
     this.#start = { index: start.index, term: start.term, hash: start.hash };
     this.#entries = [];
@@ -108,7 +111,7 @@ export class RaftLog implements LogView {
     this.#runs = [];
   }
 
-  /** The first entry known of the run of equal term that holds `index`. */
+  /** Returns the first known entry that has the same term as the entry at `index`. */
   firstOfTermAt(index: LogIndex): LogIndex {
     if (index === this.#start.index) return index;
     for (let at = this.#runs.length - 1; at >= 0; at--) {
@@ -118,7 +121,7 @@ export class RaftLog implements LogView {
     throw this.#outside(index);
   }
 
-  /** The last entry of `term` at or before `upTo`; 0 where none is known. */
+  /** Returns the last entry of `term` at or before `upTo`, or 0 if none is known. */
   lastOfTerm(term: Term, upTo: LogIndex): LogIndex {
     for (let at = this.#runs.length - 1; at >= 0; at--) {
       const run = this.#runs[at];
@@ -136,7 +139,7 @@ export class RaftLog implements LogView {
   }
 }
 
-/** `9@3`: a log that ends with entry 9 of term 3. */
+/** Formats the end of a log. For example, `9@3` means that the last entry has index 9 and term 3. */
 export function logPosition(lastIndex: LogIndex, lastTerm: Term): string {
   return `${lastIndex}@${lastTerm}`;
 }

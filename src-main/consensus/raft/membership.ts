@@ -1,4 +1,7 @@
-/** Changing who takes part (§6; dissertation §4). A configuration is in force from the moment it is in the log. */
+/**
+ * Membership changes (§6; dissertation §4). A configuration becomes active as soon as it is appended to the
+ * log.
+ */
 import { isJoint, isMember, isVoter, membersOf } from '../members.ts';
 import type { ConfigurationEntry } from '../status.ts';
 import type { Configuration, Entry, LogIndex, MembershipChange, NodeId } from '../replica.ts';
@@ -51,12 +54,15 @@ function appendConfiguration(raft: RaftState, configuration: Configuration): voi
   for (const progress of raft.progress.values()) sendPending(raft, progress);
 }
 
-/** An entry has come into the log. */
+/** Activates a newly appended entry if it is a configuration. */
 export function adoptAppended(raft: RaftState, entry: Entry): void {
   if (entry.kind === 'configuration' && raft.rules.adoptsOnAppend) adopt(raft, entry);
 }
 
-/** Entries up to `index` have been applied: what adopting at apply would look like. */
+/**
+ * Activates the configurations among applied entries `from..to`. This is used only if the rules adopt
+ * configurations on apply instead of on append.
+ */
 export function adoptApplied(raft: RaftState, from: LogIndex, to: LogIndex): void {
   if (raft.rules.adoptsOnAppend) return;
   for (let index = Math.max(from, raft.log.start.index + 1); index <= to; index++) {
@@ -78,7 +84,7 @@ function adopt(raft: RaftState, { index, data }: Entry): void {
   enforce(raft, `the configuration of entry ${index}`);
 }
 
-/** Entries from `first` on were removed, and with them the configurations they brought. */
+/** Discards the configurations of truncated entries, from index `first` onwards. */
 export function rollBackConfigurations(raft: RaftState, first: LogIndex): void {
   const { configurations } = raft;
   if (configurations[configurations.length - 1]!.index < first) return;
@@ -89,14 +95,14 @@ export function rollBackConfigurations(raft: RaftState, first: LogIndex): void {
   enforce(raft, `the configuration of entry ${index} is in force again`);
 }
 
-/** Replaces everything known by what a snapshot says. */
+/** Replaces all known configurations with the one from a snapshot. */
 export function restoreConfiguration(raft: RaftState, entry: ConfigurationEntry): void {
   raft.configurations.splice(0, raft.configurations.length, entry);
   raft.out.transitions.push({ kind: 'configuration', stage: 'restored', ...entry });
   enforce(raft, `the configuration of the snapshot of ${entry.index}`);
 }
 
-/** The configuration that was in force at `index`, which is committed. */
+/** Returns the configuration that was active at the committed entry `index`. */
 export function configurationAt(raft: RaftState, index: LogIndex): Configuration {
   const { configurations } = raft;
   for (let at = configurations.length - 1; at > 0; at--) {
@@ -105,7 +111,7 @@ export function configurationAt(raft: RaftState, index: LogIndex): Configuration
   return configurations[0]!.configuration;
 }
 
-/** Roles, timers and the leader's progress follow what is in force now. */
+/** Updates the role, the timers and the leader's progress tracking to match the active configuration. */
 function enforce(raft: RaftState, reason: string): void {
   if (raft.role === 'leader') {
     followMembers(raft);
@@ -118,7 +124,10 @@ function enforce(raft: RaftState, reason: string): void {
   }
 }
 
-/** A member on another disk than before holds nothing of what it acknowledged. */
+/**
+ * Resets the progress of members whose disk was replaced, because they have lost everything that they
+ * acknowledged.
+ */
 function forgetReplacedDisks(raft: RaftState, { storage }: Configuration): void {
   const before = configurationOf(raft).storage;
   for (const peer of raft.progress.keys()) {
@@ -133,8 +142,8 @@ function part(raft: RaftState, peer: NodeId): void {
 }
 
 /**
- * A node that comes back may come on another disk, and what it acknowledged on the one before may still be under way: only answers to rounds
- * that begin after it is back are its own.
+ * Returns the first heartbeat round whose replies count for a newly added peer. A re-added node may have a
+ * new disk while acknowledgements from the old one are still in flight, so only later rounds are trusted.
  */
 function firstRoundOf(raft: RaftState, peer: NodeId): number {
   const parted = raft.partedIn.get(peer);
@@ -143,7 +152,10 @@ function firstRoundOf(raft: RaftState, peer: NodeId): number {
   return raft.round;
 }
 
-/** New members are sent to; those that are gone are told so first, in `settleCommittedConfiguration`. */
+/**
+ * Starts replicating to new members. Removed members are notified and dropped later, in
+ * `settleCommittedConfiguration`.
+ */
 function followMembers(raft: RaftState): void {
   for (const peer of membersOf(configurationOf(raft))) {
     if (peer === raft.id || raft.progress.has(peer)) continue;
@@ -155,7 +167,10 @@ function followMembers(raft: RaftState): void {
   if (raft.deadline === undefined) startHeartbeats(raft);
 }
 
-/** The commit index rose from `from`: says which configurations are committed, and does what follows from it. */
+/**
+ * Called when the commit index advances past `from`. Records the newly committed configurations and acts on
+ * them.
+ */
 export function noteConfigurationsCommitted(raft: RaftState, from: LogIndex): void {
   const { configurations, commitIndex } = raft;
   for (let at = 1; at < configurations.length; at++) {
@@ -166,14 +181,17 @@ export function noteConfigurationsCommitted(raft: RaftState, from: LogIndex): vo
   settleCommittedConfiguration(raft);
 }
 
-/** The leader's duties once the configuration in force is committed: leave a joint one, part from those that are gone, or go. */
+/**
+ * Runs on the leader once the active configuration is committed. It drops removed members, and then leaves a
+ * joint configuration, or steps down if it is no longer a voter.
+ */
 export function settleCommittedConfiguration(raft: RaftState): void {
   if (raft.role !== 'leader') return;
   const { index, configuration } = raft.configurations[raft.configurations.length - 1]!;
   if (index > raft.commitIndex) return;
   for (const progress of raft.progress.values()) {
     if (isMember(configuration, progress.peer)) continue;
-    // One last message, which may tell it that it was removed.
+    // Send one last message, from which the peer may learn that it was removed.
     sendHeartbeat(raft, progress);
     part(raft, progress.peer);
   }

@@ -1,6 +1,6 @@
 /**
- * The messages of Raft: the four of Figure 2, InstallSnapshot of Figure 13, and those of the dissertation (PreVote §9.6,
- * TimeoutNow §3.10, ReadIndex §6.4); and the check that a message from outside is one of them.
+ * The Raft message types and their validation: the four messages of Figure 2, InstallSnapshot (Figure 13),
+ * and the dissertation's PreVote (§9.6), TimeoutNow (§3.10) and ReadIndex (§6.4).
  */
 import type {
   ChainHash,
@@ -14,53 +14,60 @@ import type {
 } from '../replica.ts';
 import { flawOfConfiguration } from '../configuration.ts';
 
-/** Body of RequestVote and of PreVote. The term of a PreVote is the one that the pre-candidate would enter. */
+/** The body of RequestVote and PreVote. A PreVote carries the term that the pre-candidate would enter. */
 export interface RequestVoteBody {
   readonly lastLogIndex: LogIndex;
   readonly lastLogTerm: Term;
-  /** The leader asked for this election, so its followers need not be loyal to it (dissertation §4.2.3). */
+  /**
+   * Set if the leader requested this election, so that voters ignore leader stickiness (dissertation §4.2.3).
+   */
   readonly transfer?: true;
-  /** Priority of the candidate; absent: 0. */
+  /** The candidate's priority. Defaults to 0. */
   readonly priority?: number;
-  /** The disk by which the candidate's configuration knows the voter; absent: any. */
+  /**
+   * The disk that the candidate's configuration expects the voter to have. If absent, any disk is allowed.
+   */
   readonly disk?: StorageId;
 }
 
 export interface RequestVoteReplyBody {
   readonly granted: boolean;
-  /** Why not, in words. */
+  /** A human-readable reason for a rejection. */
   readonly reason?: string;
 }
 
 export interface AppendEntriesBody {
   readonly prevLogIndex: LogIndex;
   readonly prevLogTerm: Term;
-  /** Follow `prevLogIndex` without gaps; empty in a heartbeat. */
+  /** Consecutive entries after `prevLogIndex`. Empty in a heartbeat. */
   readonly entries: readonly Entry[];
   readonly leaderCommit: LogIndex;
-  /** The leader's latest round of heartbeats; the answer repeats it. */
+  /** The leader's latest heartbeat round, which the reply echoes. */
   readonly round: number;
 }
 
 export interface AppendEntriesReplyBody {
   readonly success: boolean;
-  /** Repeats that of the request. */
+  /** Copied from the request. */
   readonly prevLogIndex: LogIndex;
-  /** The follower's log equals the leader's up to here, durably; 0 when it refused. */
+  /** The follower's durable log matches the leader's up to this index. 0 in a rejection. */
   readonly matchIndex: LogIndex;
-  /** Repeats that of the request; 0 in an answer to none. */
+  /** Copied from the request, or 0 in an unsolicited reply. */
   readonly round: number;
-  /** Where the leader may go on: the first entry of `conflictTerm`, or the one after a log that is too short. */
+  /**
+   * Where the leader should retry: the first entry of `conflictTerm`, or the index after the end of the
+   * follower's log if that is too short.
+   */
   readonly conflictIndex?: LogIndex;
-  /** The term that stands at `prevLogIndex` instead of `prevLogTerm`. */
+  /** The term that the follower has at `prevLogIndex` instead of `prevLogTerm`. */
   readonly conflictTerm?: Term;
-  /** The disk that the answer speaks of. */
+  /** The disk that this reply refers to. */
   readonly disk?: StorageId;
-  /** Why it refused, in words. */
+  /** A human-readable reason for a rejection. */
   readonly reason?: string;
 }
 
-/** The leader hands over: time out now. */
+/** Sent during a leadership transfer. It tells the target to start an election immediately. */
 export type TimeoutNowBody = Readonly<Record<string, never>>;
 
 /** One chunk of a snapshot (Figure 13). */
@@ -69,36 +76,36 @@ export interface InstallSnapshotBody {
   readonly lastTerm: Term;
   readonly hash: ChainHash;
   readonly configuration: Configuration;
-  /** Where `data` belongs, in bytes. */
+  /** The byte offset of `data` in the snapshot. */
   readonly offset: number;
   readonly data: Uint8Array;
-  /** Bytes of the whole snapshot. */
+  /** The size of the whole snapshot in bytes. */
   readonly total: number;
   readonly round: number;
 }
 
 export interface InstallSnapshotReplyBody {
   readonly lastIndex: LogIndex;
-  /** The offset wanted next; `total` when everything has arrived. */
+  /** The next offset that the follower needs, or `total` once everything has arrived. */
   readonly next: number;
-  /** The follower's log, or its snapshot, holds everything up to `lastIndex`, durably. */
+  /** True if the follower's log or snapshot durably holds everything up to `lastIndex`. */
   readonly installed: boolean;
   readonly round: number;
-  /** The disk that the answer speaks of. */
+  /** The disk that this reply refers to. */
   readonly disk?: StorageId;
-  /** Why it was refused, in words. */
+  /** A human-readable reason for a rejection. */
   readonly reason?: string;
 }
 
-/** A follower's clients want to read: what is the commit index? */
+/** A follower's request for the leader's commit index, which it needs to serve reads. */
 export interface ReadIndexBody {
-  /** The follower's own number for the question. */
+  /** The request id, chosen by the follower. */
   readonly context: number;
 }
 
 export interface ReadIndexReplyBody {
   readonly context: number;
-  /** null: refused. */
+  /** Null if the request was rejected. */
   readonly index: LogIndex | null;
   readonly reason?: string;
 }
@@ -137,11 +144,14 @@ export type RaftMessage =
 
 type Fields = { readonly [field: string]: unknown };
 
-/** The message as one of Raft's, or the sentence that says why it is none. Nothing is copied. */
+/**
+ * Returns the message, without copying it, if it is a valid Raft message. Otherwise, returns an error
+ * message.
+ */
 export function readRaftMessage(message: Message): RaftMessage | string {
   const { type, term, body } = message;
   if (typeof type !== 'string') return `${shown(type)} is no message of Raft`;
-  // A node that has never been in a term may still refuse a PreVote.
+  // A node that is still in term 0 can reject a PreVote.
   if (!isNatural(term) || (term === 0 && type !== 'PreVoteReply')) return `term ${shown(term)} is no term`;
   if (typeof body !== 'object' || body === null) return `malformed ${type}`;
   const flaw = flawOf(type, term, body as Fields);
@@ -259,7 +269,7 @@ function flawOfInstallSnapshotReply(fields: Fields): string | undefined {
   return sound ? undefined : 'malformed InstallSnapshotReply';
 }
 
-/** For a sentence: whatever came in place of a number or a name. */
+/** Formats an unexpected value for an error message. */
 function shown(value: unknown): string {
   return typeof value === 'object' && value !== null ? 'an object' : String(value);
 }
