@@ -70,7 +70,7 @@ export function weighOpen(paxos: PaxosState): void {
 }
 
 function refuseRest(paxos: PaxosState, proposals: readonly Proposal[]): void {
-  const reason = `more than ${paxos.options.maxUncommittedBytes} characters would be open`;
+  const reason = `pending commands would exceed the limit of ${paxos.options.maxUncommittedBytes} characters`;
   for (const { id } of proposals) paxos.out.replies.push({ kind: 'refused', id, reason });
   sayRefused(paxos, proposals, reason);
 }

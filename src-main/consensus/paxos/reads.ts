@@ -25,7 +25,7 @@ export function read(paxos: PaxosState, reads: readonly ReadRequest[]): void {
     const ids = reads.filter((each) => each.mode === mode).map(({ id }) => id);
     if (ids.length === 0) continue;
     if (mode === 'lease' && paxos.options.reads !== 'lease')
-      refuseReads(paxos, { mode, ids }, 'lease reads need the option reads: lease, and with it checkQuorum');
+      refuseReads(paxos, { mode, ids }, 'lease reads require the options reads: lease and checkQuorum');
     else if (paxos.role === 'leader') ask(paxos, { mode, ids });
     else forward(paxos, { mode, ids });
   }
@@ -90,7 +90,7 @@ export function noteRoundAnswered(paxos: PaxosState): void {
   while (passed < sent.length && sent[passed]!.round <= confirmed) passed++;
   if (passed > 0) paxos.confirmedAt = sent[passed - 1]!.at;
   sent.splice(0, passed);
-  updateLease(paxos, `a quorum answered round ${confirmed}`);
+  updateLease(paxos, `a quorum acknowledged heartbeat round ${confirmed}`);
   const pending = paxos.pendingReads;
   let answered = 0;
   while (answered < pending.length && pending[answered]!.round <= confirmed) answered++;
@@ -142,7 +142,7 @@ function forward(paxos: PaxosState, question: ReadQuestion): void {
   paxos.forwardedReads.push({ context, ids: question.ids });
   if (paxos.forwardedReads.length > FORWARDED_MAX) {
     const { ids } = paxos.forwardedReads.shift()!;
-    const reason = `${leader} has left ${FORWARDED_MAX} questions unanswered`;
+    const reason = `${leader} has not answered the last ${FORWARDED_MAX} ReadIndex requests`;
     refuseReads(paxos, { mode: 'read-index', ids }, reason);
   }
   sayAsked(paxos, question, 0);
@@ -161,7 +161,11 @@ function nextContext(paxos: PaxosState): number {
 export function handleReadIndex(paxos: PaxosState, { from: peer, body: { context } }: ReadIndex): void {
   const asker = { peer, context };
   if (paxos.role === 'leader') ask(paxos, { mode: 'read-index', ids: [], asker });
-  else answer(paxos, asker, { index: null, reason: `${paxos.id} does not lead ballot ${paxos.promise}` });
+  else
+    answer(paxos, asker, {
+      index: null,
+      reason: `${paxos.id} is not the leader of ballot ${formatBallot(paxos.promise)}`,
+    });
 }
 
 function answer(
@@ -179,7 +183,7 @@ export function handleReadIndexReply(paxos: PaxosState, { from, body }: ReadInde
   const { ids } = paxos.forwardedReads.splice(at, 1)[0]!;
   const mode = 'read-index';
   if (index === null) {
-    refuseReads(paxos, { mode, ids }, reason ?? `${from} refused`);
+    refuseReads(paxos, { mode, ids }, reason ?? `${from} rejected the request`);
     return;
   }
   paxos.out.transitions.push({ kind: 'reads', stage: 'confirmed', mode, ids, atIndex: index, round: 0 });

@@ -62,7 +62,7 @@ class Paxos implements WatchedReplica {
 
   step(input: Input, now: Milliseconds): Effects {
     const paxos = this.#paxos;
-    invariant(now >= paxos.now, "a node's clock never decreases between two steps");
+    invariant(now >= paxos.now, "a node's clock never goes backwards between two steps");
     paxos.now = now;
     dispatch(paxos, input);
     return effectsOf(paxos);
@@ -106,7 +106,7 @@ function onTimeout(paxos: PaxosState): void {
   if (paxos.role === 'leader') heartbeat(paxos);
   else
     stand(paxos, {
-      reason: `election timeout ${Math.round(paxos.electionTimeoutMs)} ms`,
+      reason: `election timeout after ${Math.round(paxos.electionTimeoutMs)} ms`,
       reasonCode: 'election-timeout',
     });
 }

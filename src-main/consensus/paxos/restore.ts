@@ -32,7 +32,7 @@ export function restoreReplica(rows: readonly Row[]): RestoredReplica {
     else if (row.space === 'meta' && row.key === 0) promise = readPromise(row.value);
     else if (row.space === 'chosen' && row.key === 0) chosenTo = readChosen(row.value);
     else if (row.space === 'snapshot' && row.key === 0) mark = readSnapshot(row.value);
-    else throw new Error(`Row ${row.space}/${row.key} is none of Paxos'`);
+    else throw new Error(`Row ${row.space}/${row.key} is not a Paxos row`);
   }
   if (mark !== null) log.restartAt(mark.start);
   for (const row of slots.sort((left, right) => left.key - right.key)) restoreSlot(row, log);
@@ -50,18 +50,19 @@ export function assertPromised({ promise, log }: RestoredReplica): void {
   for (const { first, ballot = 0 } of log.runs)
     if (ballot > promise)
       throw new Error(
-        `Row meta/0 says promise ${promise}, but row log/${first} was accepted in ballot ${ballot}`,
+        `Row meta/0 holds the promise ${formatBallot(promise)}, but row log/${first} was accepted in the higher ballot ${formatBallot(ballot)}`,
       );
 }
 
 function readPromise(value: unknown): Term {
   const { term } = fieldsOf(value, 'meta/0');
-  if (!isNatural(term)) throw new Error('Row meta/0 is malformed: it needs a term, the highest promise');
+  if (!isNatural(term))
+    throw new Error('Row meta/0 is malformed: it needs a term field with the highest promise');
   return term;
 }
 
 function readChosen(value: unknown): LogIndex {
-  if (!isNatural(value)) throw new Error('Row chosen/0 is malformed: it needs the number of a slot');
+  if (!isNatural(value)) throw new Error('Row chosen/0 is malformed: it needs a slot number');
   return value;
 }
 
@@ -79,7 +80,7 @@ function readSnapshot(value: unknown): { snapshot: PaxosMark; start: LogStart } 
     from['index'] <= index;
   if (!isSound)
     throw new Error(
-      'Row snapshot/0 is malformed: it needs index, term, hash, ballot and where the log starts',
+      'Row snapshot/0 is malformed: it needs index, term, hash, ballot and the start of the log',
     );
   return {
     snapshot: { index, term, hash, ballot, configuration: readConfiguration(configuration) },
@@ -91,7 +92,7 @@ function restoreSlot({ key: index, value }: Row, log: SlotLog): void {
   const name = `log/${index}`;
   const { ballot, term, kind, data, id } = fieldsOf(value, name);
   if (index <= log.start.index)
-    throw new Error(`Row ${name} should be gone: the log begins behind ${log.start.index}`);
+    throw new Error(`Row ${name} should have been deleted: the log starts after slot ${log.start.index}`);
   const isSound =
     isNatural(ballot) &&
     isNatural(term) &&
@@ -107,6 +108,6 @@ function restoreSlot({ key: index, value }: Row, log: SlotLog): void {
 
 function fieldsOf(value: unknown, name: string): Fields {
   if (typeof value !== 'object' || value === null)
-    throw new Error(`Row ${name} is malformed: it holds no record`);
+    throw new Error(`Row ${name} is malformed: it is not an object`);
   return value as Fields;
 }

@@ -10,7 +10,7 @@ import { resetElectionTimer, whoLeads, type PaxosState } from './state.ts';
  * steps down, because its own acceptor would now reject it.
  */
 export function raisePromise(paxos: PaxosState, ballot: Term, reason: string): void {
-  invariant(ballot > paxos.promise, 'a promise is never taken back');
+  invariant(ballot > paxos.promise, 'a promise never decreases');
   leaveOffice(paxos, reason);
   paxos.out.transitions.push({ kind: 'term', from: paxos.promise, to: ballot, reason });
   paxos.promise = ballot;
@@ -103,7 +103,7 @@ function abandonProposals(paxos: PaxosState, reason: string): void {
     paxos.out.replies.push({
       kind: 'uncertain',
       id: slot.entry.id,
-      reason: `${id} lost the leadership of ballot ${promise}: ${reason}`,
+      reason: `${id} is no longer the leader of ballot ${formatBallot(promise)}: ${reason}`,
     });
   }
   for (const { id: operation } of paxos.waiting.splice(0))

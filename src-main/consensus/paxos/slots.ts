@@ -81,7 +81,7 @@ export class SlotLog implements LogView {
 
   entryAt(index: LogIndex): Entry {
     const slot = this.at(index);
-    invariant(slot !== undefined, 'only slots that are held are read');
+    invariant(slot !== undefined, 'only stored slots are read');
     return slot.entry;
   }
 

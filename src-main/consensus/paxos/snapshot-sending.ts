@@ -14,7 +14,7 @@ import type { InstallSnapshotReply } from './messages.ts';
  */
 export function sendSnapshot(learner: LearnerState, peer: NodeId): void {
   const { snapshot, sending, now, options } = learner;
-  invariant(snapshot !== null, 'a log is compacted only behind a snapshot');
+  invariant(snapshot !== null, 'a compacted log always has a snapshot');
   let going = sending.get(peer);
   if (going?.index === snapshot.index && !isChunkDue(going, now, options.electionTimeoutMs.min)) return;
   if (going?.index !== snapshot.index) {
@@ -40,7 +40,7 @@ export function handleChunk(
   if (snapshot?.index !== answer.index || answer.kind === 'chunk-gone') {
     // A newer snapshot has replaced this one, or is about to. The peer will ask again if it still needs one.
     sending.delete(to);
-    say(learner, to, going, 'abandoned', `the image of entry ${answer.index} is there no more`);
+    say(learner, to, going, 'abandoned', `the snapshot at slot ${answer.index} no longer exists`);
     return;
   }
   const { offset, data, total } = answer;

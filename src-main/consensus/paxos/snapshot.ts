@@ -25,9 +25,21 @@ export function snapshotIfDue(learner: LearnerState): void {
 export function snapshotByHand(learner: LearnerState): void {
   const index = learner.snapshot?.index ?? 0;
   if (learner.savingSnapshot > 0)
-    refuse(learner, 'snapshot', learner.id, `one of entry ${learner.savingSnapshot} is being saved`);
+    refuse(
+      learner,
+      'snapshot',
+      learner.id,
+      `a snapshot at slot ${learner.savingSnapshot} is already being saved`,
+    );
   else if (learner.applied <= index)
-    refuse(learner, 'snapshot', learner.id, `nothing was applied since the one of entry ${index}`);
+    refuse(
+      learner,
+      'snapshot',
+      learner.id,
+      index === 0
+        ? 'nothing has been applied yet'
+        : `nothing has been applied since the snapshot at slot ${index}`,
+    );
   else save(learner);
 }
 
@@ -86,7 +98,7 @@ export function handleInstallSnapshot(learner: LearnerState, { from, body }: Ins
 function takeUp(learner: LearnerState, mark: PaxosMark, total: number): IncomingMark {
   const { incoming } = learner;
   if (incoming !== null && isSameSnapshot(incoming, mark, total)) return incoming;
-  if (incoming !== null) abandon(learner, incoming, `one of entry ${mark.index} comes instead`);
+  if (incoming !== null) abandon(learner, incoming, `replaced by a snapshot at slot ${mark.index}`);
   const fresh: IncomingMark = { ...incomingSnapshot(mark, total), mark };
   learner.incoming = fresh;
   return fresh;
@@ -124,7 +136,10 @@ export function handleKept(learner: LearnerState, index: LogIndex): boolean {
 
 function install(learner: LearnerState, { mark, from: peer, total: bytes }: IncomingMark): void {
   const { index, term, hash, ballot } = mark;
-  learner.proposer.taught(ballot, `the snapshot of ${peer} covers values of ballot ${ballot}`);
+  learner.proposer.taught(
+    ballot,
+    `the snapshot from ${peer} covers values from ballot ${formatBallot(ballot)}`,
+  );
   learner.snapshot = mark;
   dropBehind(learner, learner.rules.lastKeptBySnapshot(learner, index));
   installMark(learner);

@@ -132,7 +132,11 @@ export interface PaxosState extends LearnerState {
 
 /** Describes the known leader, as the reason why this node cannot handle a request. */
 export function whoLeads({ leader, promise }: PaxosState): string {
-  return leader === null ? `no leader known in ballot ${promise}` : `${leader} leads ballot ${promise}`;
+  return leader === null
+    ? promise === 0
+      ? 'no leader is known yet'
+      : `no leader is known in ballot ${formatBallot(promise)}`
+    : `${leader} is the leader of ballot ${formatBallot(promise)}`;
 }
 
 /** Returns the reason for redirecting a client to another node. */

@@ -12,7 +12,7 @@ import { refuse, resetElectionTimer, type RaftState } from './state.ts';
 /** Handles AppendEntries. The message's term must not be higher than the replica's. */
 export function handleAppendEntries(raft: RaftState, message: AppendEntries): void {
   if (message.term < raft.term) {
-    refuseAppend(raft, message, `term ${message.term} is behind ${raft.term}`);
+    refuseAppend(raft, message, `term ${message.term} is older than the current term ${raft.term}`);
     return;
   }
   if (!followLeader(raft, message)) return;
@@ -25,13 +25,13 @@ export function handleAppendEntries(raft: RaftState, message: AppendEntries): vo
     return;
   }
   if (prevLogIndex > lastIndex) {
-    const reason = `no entry ${prevLogIndex}: log ends at ${logPosition(lastIndex, raft.log.lastTerm)}`;
+    const reason = `entry ${prevLogIndex} is missing: the log ends at ${logPosition(lastIndex, raft.log.lastTerm)}`;
     refuseAppend(raft, message, reason, lastIndex + 1);
     return;
   }
   const ownTerm = raft.log.termAt(prevLogIndex);
   if (ownTerm !== prevLogTerm) {
-    const reason = `entry ${prevLogIndex} is of term ${ownTerm}, not ${prevLogTerm}`;
+    const reason = `entry ${prevLogIndex} has term ${ownTerm}, but the leader expects term ${prevLogTerm}`;
     refuseAppend(raft, message, reason, raft.log.firstOfTermAt(prevLogIndex), ownTerm);
     return;
   }
@@ -49,13 +49,13 @@ export function followLeader(raft: RaftState, { type, from, term }: Message): bo
   if (raft.leader !== null && raft.leader !== from) {
     // Election Safety (§5.2) rules this out, but a peer that violates the protocol must not crash this
     // replica.
-    refuse(raft, type, from, `${raft.leader} leads term ${raft.term}`);
+    refuse(raft, type, from, `${raft.leader} is the leader of term ${raft.term}`);
     return false;
   }
-  invariant(raft.role !== 'leader', 'a leader does not follow another leader of its own term');
+  invariant(raft.role !== 'leader', 'a leader never follows another leader in the same term');
   const stood = raft.role === 'candidate' || raft.role === 'pre-candidate';
   if (raft.role === 'candidate') raft.rules.stepDownInTerm(raft);
-  if (stood) becomeFollower(raft, `${type} of term ${term} from ${from}`);
+  if (stood) becomeFollower(raft, `${type} for term ${term} from ${from}`);
   changeLeader(raft, from);
   raft.leaderHeardAt = raft.now;
   resetElectionTimer(raft, !stood);
@@ -74,7 +74,7 @@ function storeEntries(raft: RaftState, message: AppendEntries): void {
   if (conflicting === undefined) return;
   const { index, term } = conflicting;
   if (index <= log.lastIndex) {
-    const reason = `entry ${index} is of term ${log.termAt(index)}, ${message.from} has term ${term}`;
+    const reason = `entry ${index} has term ${log.termAt(index)} here, but term ${term} on ${message.from}`;
     truncateLog(raft, index, reason);
   }
   let first = index;

@@ -35,8 +35,8 @@ export function campaign(raft: RaftState, reason: string | Reason): boolean {
 
 function refusalToCampaign(raft: RaftState): string {
   const known = configurationOf(raft).storage[raft.id];
-  if (raft.rules.isOwnDisk(raft.storageId, known)) return `${raft.id} has no vote`;
-  return `the configuration knows ${raft.id} by the disk ${known}, not by ${raft.storageId}`;
+  if (raft.rules.isOwnDisk(raft.storageId, known)) return `${raft.id} is not a voter`;
+  return `the configuration expects ${raft.id} to have disk ${known}, but it has disk ${raft.storageId}`;
 }
 
 /**
@@ -63,7 +63,7 @@ function startPreVote(raft: RaftState, reason: string | Reason): void {
  * @param transfer True if the leader requested the election, so that voters ignore leader stickiness.
  */
 export function startElection(raft: RaftState, why: string | Reason, transfer = false): void {
-  invariant(raft.role !== 'leader', 'a leader does not stand for election');
+  invariant(raft.role !== 'leader', 'a leader does not start an election');
   const { reason } = reasonFields(why);
   enterTerm(raft, raft.term + 1, reason);
   changeRole(raft, 'candidate', why);
@@ -97,11 +97,11 @@ function voteRequest(raft: RaftState, to: NodeId): RequestVoteBody {
  */
 export function loyalty(raft: RaftState, message: RequestVote | PreVote): string | undefined {
   if (message.body.transfer === true || !raft.rules.checksQuorum(raft)) return undefined;
-  if (raft.role === 'leader') return `${raft.id} leads term ${raft.term}`;
+  if (raft.role === 'leader') return `${raft.id} is the leader of term ${raft.term}`;
   if (!hearsLeader(raft)) return undefined;
   const agoMs = Math.round(raft.now - raft.leaderHeardAt);
   const leader = raft.leader ?? 'a leader';
-  return `loyal to ${leader}, heard ${agoMs} ms ago`;
+  return `heard from ${leader} only ${agoMs} ms ago (leader stickiness)`;
 }
 
 /**
@@ -127,7 +127,7 @@ export function handleRequestVote(raft: RaftState, message: RequestVote): void {
 }
 
 function refusalOfVote(raft: RaftState, message: RequestVote): string | Reason | undefined {
-  if (message.term < raft.term) return `term ${message.term} is behind ${raft.term}`;
+  if (message.term < raft.term) return `term ${message.term} is older than the current term ${raft.term}`;
   if (raft.votedFor !== null && raft.votedFor !== message.from)
     return `already voted for ${raft.votedFor} in term ${raft.term}`;
   return refusalOfDisk(raft, message.body) ?? refusalOfLog(raft, message.body);
@@ -141,7 +141,7 @@ function refusalOfDisk(raft: RaftState, { disk }: RequestVoteBody): string | und
   // Prefer the disk that the candidate expects, because the local configuration may be out of date.
   const known = disk ?? configurationOf(raft).storage[raft.id];
   if (raft.rules.isOwnDisk(raft.storageId, known)) return undefined;
-  return `${raft.id} is known by the disk ${known}, and this is ${raft.storageId}`;
+  return `the configuration expects ${raft.id} to have disk ${known}, but it has disk ${raft.storageId}`;
 }
 
 /** Applies the election restriction (§5.4.1), and then priorities as in tikv/raft-rs. */
@@ -150,7 +150,7 @@ function refusalOfLog(raft: RaftState, body: RequestVoteBody): string | Reason |
   const { lastIndex, lastTerm } = raft.log;
   if (lastLogTerm < lastTerm || (lastLogTerm === lastTerm && lastLogIndex < lastIndex))
     return {
-      reason: `log ${logPosition(lastLogIndex, lastLogTerm)} behind ${logPosition(lastIndex, lastTerm)}`,
+      reason: `the candidate's log ends at ${logPosition(lastLogIndex, lastLogTerm)}, behind the voter's at ${logPosition(lastIndex, lastTerm)}`,
       reasonCode: 'log-behind',
       logs: {
         candidate: { index: lastLogIndex, term: lastLogTerm },
@@ -159,7 +159,7 @@ function refusalOfLog(raft: RaftState, body: RequestVoteBody): string | Reason |
     };
   const own = raft.options.priorities[raft.id] ?? 0;
   if (priority < own && lastLogTerm === lastTerm && lastLogIndex === lastIndex && mayVote(raft))
-    return `priority ${priority} is below ${own}`;
+    return `the candidate's priority ${priority} is lower than the voter's priority ${own}`;
   return undefined;
 }
 
@@ -167,13 +167,13 @@ function grantVote(raft: RaftState, message: RequestVote): void {
   if (raft.votedFor === null) {
     invariant(
       raft.role === 'follower' || raft.role === 'learner' || raft.role === 'pre-candidate',
-      'only a follower has a vote to give',
+      'a candidate or leader has already voted',
     );
     if (raft.role === 'pre-candidate') becomeFollower(raft, `voted for ${message.from}`);
     raft.votedFor = message.from;
     raft.metaChanged = true;
     const { lastLogIndex, lastLogTerm } = message.body;
-    const reason = `log ${logPosition(lastLogIndex, lastLogTerm)} not behind ${logPosition(raft.log.lastIndex, raft.log.lastTerm)}`;
+    const reason = `the candidate's log (${logPosition(lastLogIndex, lastLogTerm)}) is at least as up to date as the voter's (${logPosition(raft.log.lastIndex, raft.log.lastTerm)})`;
     raft.out.transitions.push({ kind: 'vote', term: raft.term, candidate: message.from, reason });
   }
   resetElectionTimer(raft);
@@ -182,7 +182,12 @@ function grantVote(raft: RaftState, message: RequestVote): void {
 /** Replies with how a RequestVote would be answered, without granting a vote or resetting the timer. */
 export function handlePreVote(raft: RaftState, message: PreVote): void {
   if (message.term < raft.term && !raft.rules.answersOldPreVote(raft, message)) {
-    refuse(raft, message.type, message.from, `term ${message.term} is behind ${raft.term}`);
+    refuse(
+      raft,
+      message.type,
+      message.from,
+      `term ${message.term} is older than the current term ${raft.term}`,
+    );
     return;
   }
   const refusal = refusalOfPreVote(raft, message);
@@ -197,11 +202,11 @@ export function handlePreVote(raft: RaftState, message: PreVote): void {
 function refusalOfPreVote(raft: RaftState, message: PreVote): string | Reason | undefined {
   const loyal = loyalty(raft, message);
   if (loyal !== undefined) return loyal;
-  if (message.term < raft.term) return `term ${message.term} is behind ${raft.term}`;
+  if (message.term < raft.term) return `term ${message.term} is older than the current term ${raft.term}`;
   if (message.term === raft.term) {
     if (raft.votedFor !== null && raft.votedFor !== message.from)
       return `already voted for ${raft.votedFor} in term ${raft.term}`;
-    if (raft.leader !== null) return `${raft.leader} leads term ${raft.term}`;
+    if (raft.leader !== null) return `${raft.leader} is the leader of term ${raft.term}`;
   }
   return refusalOfDisk(raft, message.body) ?? refusalOfLog(raft, message.body);
 }
@@ -248,7 +253,7 @@ export function countVote(raft: RaftState, voter: NodeId, granted: boolean): voi
   const names = grantedBy(raft).sort().join(', ');
   if (result === 'won' && pre) startElection(raft, `pre-votes from ${names}`);
   else if (result === 'won') lead(raft, `votes from ${names}`);
-  else if (pre) becomeFollower(raft, `too few pre-votes: ${names}`);
+  else if (pre) becomeFollower(raft, `not enough pre-votes (granted by ${names === '' ? 'no node' : names})`);
 }
 
 function grantedBy(raft: RaftState): NodeId[] {

@@ -22,8 +22,7 @@ export function initialRaft(config: RaftConfig): RaftState {
   assertApplied(applied, snapshot, log);
   const options = resolveRaftOptions(config.options);
   const flaw = flawOfConfiguration(config.configuration);
-  if (flaw !== undefined)
-    throw new RangeError(`The configuration that ${id} begins with is unsound: ${flaw}`);
+  if (flaw !== undefined) throw new RangeError(`The initial configuration of ${id} is invalid: ${flaw}`);
   const raft: RaftState = {
     id,
     storageId: config.storageId,
@@ -85,7 +84,7 @@ function assertApplied(applied: LogIndex, snapshot: SnapshotMark | null, log: Ra
     );
   if (snapshot !== null && applied < snapshot.index)
     throw new Error(
-      `The state machine has applied entry ${applied}, but the log begins behind a snapshot of entry ${snapshot.index}: that must be restored first`,
+      `The state machine has applied entry ${applied}, but the log starts after a snapshot at entry ${snapshot.index}: restore the snapshot first`,
     );
 }
 

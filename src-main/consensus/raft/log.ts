@@ -56,7 +56,7 @@ export class RaftLog implements LogView {
 
   /** Returns entries `first..last`, inclusive. */
   slice(first: LogIndex, last: LogIndex): Entry[] {
-    invariant(first > this.#start.index, 'entries that were compacted are not asked for');
+    invariant(first > this.#start.index, 'compacted entries are never read');
     const { index } = this.#start;
     return this.#entries.slice(first - index - 1, last - index);
   }
@@ -134,7 +134,7 @@ export class RaftLog implements LogView {
 
   #outside(index: LogIndex): InvariantBroken {
     return new InvariantBroken(
-      `Invariant broken: entry ${index} is asked of a log of entries ${this.#start.index + 1} to ${this.lastIndex}`,
+      `Invariant violated: entry ${index} was requested, but the log holds entries ${this.#start.index + 1} to ${this.lastIndex}`,
     );
   }
 }

@@ -40,7 +40,7 @@ function propose(raft: RaftState, what: string, change: () => Changed): void {
 
 function refusalOfAny(raft: RaftState): string | undefined {
   if (raft.role !== 'leader') return whoLeads(raft);
-  if (raft.transfer !== null) return `the leadership is being handed to ${raft.transfer.to}`;
+  if (raft.transfer !== null) return `leadership is being transferred to ${raft.transfer.to}`;
   return raft.rules.refusalOfChange(raft);
 }
 
@@ -81,7 +81,7 @@ function adopt(raft: RaftState, { index, data }: Entry): void {
   if (raft.role === 'leader') forgetReplacedDisks(raft, configuration);
   raft.configurations.push({ index, configuration });
   raft.out.transitions.push({ kind: 'configuration', stage: 'adopted', index, configuration });
-  enforce(raft, `the configuration of entry ${index}`);
+  enforce(raft, `the configuration in entry ${index} became active`);
 }
 
 /** Discards the configurations of truncated entries, from index `first` onwards. */
@@ -92,14 +92,14 @@ export function rollBackConfigurations(raft: RaftState, first: LogIndex): void {
     configurations.pop();
   const { index, configuration } = configurations[configurations.length - 1]!;
   raft.out.transitions.push({ kind: 'configuration', stage: 'rolled-back', index, configuration });
-  enforce(raft, `the configuration of entry ${index} is in force again`);
+  enforce(raft, `rolled back to the configuration in entry ${index}`);
 }
 
 /** Replaces all known configurations with the one from a snapshot. */
 export function restoreConfiguration(raft: RaftState, entry: ConfigurationEntry): void {
   raft.configurations.splice(0, raft.configurations.length, entry);
   raft.out.transitions.push({ kind: 'configuration', stage: 'restored', ...entry });
-  enforce(raft, `the configuration of the snapshot of ${entry.index}`);
+  enforce(raft, `restored the configuration from the snapshot at entry ${entry.index}`);
 }
 
 /** Returns the configuration that was active at the committed entry `index`. */
@@ -200,6 +200,6 @@ export function settleCommittedConfiguration(raft: RaftState): void {
     const left = mayLeave ? leaveJoint(configuration) : undefined;
     if (left !== undefined && !isRefused(left)) appendConfiguration(raft, left.configuration);
   } else if (!isVoter(configuration, raft.id) && raft.options.stepDownOnRemoval) {
-    stepDown(raft, `the configuration of entry ${index}, without a vote for ${raft.id}, is committed`);
+    stepDown(raft, `the configuration in entry ${index} is committed, and ${raft.id} is no longer a voter`);
   }
 }

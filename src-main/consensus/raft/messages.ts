@@ -150,9 +150,10 @@ type Fields = { readonly [field: string]: unknown };
  */
 export function readRaftMessage(message: Message): RaftMessage | string {
   const { type, term, body } = message;
-  if (typeof type !== 'string') return `${shown(type)} is no message of Raft`;
+  if (typeof type !== 'string') return `${shown(type)} is not a Raft message`;
   // A node that is still in term 0 can reject a PreVote.
-  if (!isNatural(term) || (term === 0 && type !== 'PreVoteReply')) return `term ${shown(term)} is no term`;
+  if (!isNatural(term) || (term === 0 && type !== 'PreVoteReply'))
+    return `${shown(term)} is not a valid term`;
   if (typeof body !== 'object' || body === null) return `malformed ${type}`;
   const flaw = flawOf(type, term, body as Fields);
   return flaw ?? (message as RaftMessage);
@@ -185,7 +186,7 @@ function flawOf(type: string, term: Term, fields: Fields): string | undefined {
         : 'malformed ReadIndexReply';
     }
     default:
-      return `${type} is no message of Raft`;
+      return `${type} is not a Raft message`;
   }
 }
 
@@ -221,20 +222,20 @@ function flawOfAppendEntries(leaderTerm: Term, fields: Fields): string | undefin
   )
     return 'malformed AppendEntries';
   if (prevLogTerm > leaderTerm || (prevLogIndex === 0) !== (prevLogTerm === 0))
-    return `entry ${prevLogIndex} before the first cannot be of term ${prevLogTerm}`;
+    return `the previous entry ${prevLogIndex} cannot have term ${prevLogTerm}`;
   let index = prevLogIndex;
   let term = prevLogTerm;
   for (const entry of entries as readonly (Partial<Entry> | null)[]) {
     index += 1;
     if (typeof entry !== 'object' || entry === null) return `entry ${index} is malformed`;
-    if (entry.index !== index) return `entry ${shown(entry.index)} where ${index} should stand`;
+    if (entry.index !== index) return `expected entry ${index}, but found entry ${shown(entry.index)}`;
     if (!isNatural(entry.term) || entry.term < term || entry.term > leaderTerm)
-      return `entry ${index} carries term ${shown(entry.term)} after term ${term}`;
+      return `entry ${index} has the invalid term ${shown(entry.term)} after term ${term}`;
     if (!isEntryKind(entry.kind) || typeof entry.data !== 'string') return `entry ${index} is malformed`;
     if (entry.id !== undefined && typeof entry.id !== 'string') return `entry ${index} has a malformed id`;
     if (entry.kind === 'configuration') {
       const flaw = flawOfConfiguration(entry.data);
-      if (flaw !== undefined) return `entry ${index} holds no configuration: ${flaw}`;
+      if (flaw !== undefined) return `entry ${index} has an invalid configuration: ${flaw}`;
     }
     term = entry.term;
   }
@@ -255,7 +256,7 @@ function flawOfInstallSnapshot(fields: Fields): string | undefined {
     offset + data.length <= total;
   if (!sound) return 'malformed InstallSnapshot';
   const flaw = flawOfConfiguration(configuration);
-  return flaw === undefined ? undefined : `the snapshot holds no configuration: ${flaw}`;
+  return flaw === undefined ? undefined : `the snapshot has an invalid configuration: ${flaw}`;
 }
 
 function flawOfInstallSnapshotReply(fields: Fields): string | undefined {
