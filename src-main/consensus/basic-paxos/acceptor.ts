@@ -2,6 +2,7 @@
  * The basic Paxos acceptor (Paxos Made Simple §2.2). Each promise covers one slot. The acceptor replies only
  * after its state is on disk.
  */
+import { formatBallot } from '../paxos/ballots.ts';
 import { teach } from '../paxos/learner.ts';
 import { mayVote, refuse, sendWhenDurable, whyNoVote } from '../paxos/learner-state.ts';
 import type { Accept, Prepare } from '../paxos/messages.ts';

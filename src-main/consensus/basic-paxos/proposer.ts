@@ -6,7 +6,7 @@
 import type { Reason } from '../reasons.ts';
 import { weightOf } from '../entry-weight.ts';
 import { invariant } from '../invariant.ts';
-import { ballotAbove, proposerOf } from '../paxos/ballots.ts';
+import { ballotAbove, formatBallot, proposerOf } from '../paxos/ballots.ts';
 import { extendPrefix, markChosen } from '../paxos/learner.ts';
 import { mayVote, othersOf, refuse, sendWhenDurable, whyNoVote } from '../paxos/learner-state.ts';
 import type { Accepted, AcceptedEntry, Promised, Reject } from '../paxos/messages.ts';

@@ -4,6 +4,7 @@
  */
 import type { Entry, LogIndex, Message, Term } from '../replica.ts';
 import { weightOf } from '../entry-weight.ts';
+import { formatBallot } from './ballots.ts';
 import { decide, hearChosen } from './counting.ts';
 import { extendPrefix, mayHold } from './learner.ts';
 import { mayVote, othersOf, refuse, sendWhenDurable, whyNoVote } from './learner-state.ts';

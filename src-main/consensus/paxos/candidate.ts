@@ -6,7 +6,7 @@
 import { reasonFields, type Reason } from '../reasons.ts';
 import type { Entry, LogIndex, NodeId } from '../replica.ts';
 import { hearsLeader } from './acceptor.ts';
-import { ballotAbove } from './ballots.ts';
+import { ballotAbove, formatBallot } from './ballots.ts';
 import { lead } from './leader.ts';
 import { learnFrom, takeTaught } from './learner.ts';
 import { mayVote, refuse, sendWhenDurable, whyNoVote } from './learner-state.ts';

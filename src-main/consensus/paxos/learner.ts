@@ -5,6 +5,7 @@
 import { weightOf } from '../entry-weight.ts';
 import { invariant } from '../invariant.ts';
 import type { LogIndex, NodeId } from '../replica.ts';
+import { formatBallot } from './ballots.ts';
 import { othersOf, refuse, type LearnerState } from './learner-state.ts';
 import type { AcceptedEntry, Chosen, Learn } from './messages.ts';
 import { forEachRun, writeSlot } from './persistence.ts';

@@ -6,6 +6,7 @@
 import { reasonFields, type Reason } from '../reasons.ts';
 import { leaseMs } from '../log-options.ts';
 import type { LogIndex, NodeId, ReadRequest } from '../replica.ts';
+import { formatBallot } from './ballots.ts';
 import { startRound } from './leader.ts';
 import type { ReadIndex, ReadIndexReply } from './messages.ts';
 import { refuse } from './learner-state.ts';

@@ -2,6 +2,7 @@
 import { readConfiguration } from '../configuration.ts';
 import type { Entry, LogIndex, Row, Term } from '../replica.ts';
 import type { LogStart } from '../status.ts';
+import { formatBallot } from './ballots.ts';
 import { isNatural } from './messages.ts';
 import { SlotLog } from './slots.ts';
 import type { PaxosMark } from './learner-state.ts';

@@ -2,6 +2,7 @@
 import { reasonFields, type Reason } from '../reasons.ts';
 import type { NodeId, Role, Term } from '../replica.ts';
 import { invariant } from '../invariant.ts';
+import { formatBallot } from './ballots.ts';
 import { endReads } from './reads.ts';
 import { resetElectionTimer, whoLeads, type PaxosState } from './state.ts';
 

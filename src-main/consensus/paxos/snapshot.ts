@@ -4,6 +4,7 @@
  */
 import type { LogIndex, MachineAnswer, NodeId, Term } from '../replica.ts';
 import { incomingSnapshot, isSameSnapshot, takeChunk } from '../snapshot-chunks.ts';
+import { formatBallot } from './ballots.ts';
 import { extendPrefix } from './learner.ts';
 import {
   refuse,

@@ -4,6 +4,7 @@
  */
 import type { Reason } from '../reasons.ts';
 import type { LogIndex, Milliseconds, NodeId, Proposal, ReadId, ReadMode, Term } from '../replica.ts';
+import { formatBallot } from './ballots.ts';
 import { mayVote, type LearnerState } from './learner-state.ts';
 import type { AcceptedEntry } from './messages.ts';
 import type { PaxosOptions } from './options.ts';
