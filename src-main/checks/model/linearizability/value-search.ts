@@ -1,13 +1,16 @@
 /**
- * The search for an order of the operations on an object that holds one value: a register, a lock. Wing and Gong's with Lowe's cache, but
- * it tries far less, because of what is known of such objects:
+ * The linearization search for an object that holds a single value, such as a register or a lock. It is Wing
+ * and Gong's algorithm with Lowe's cache, plus pruning rules for such objects:
  *
- * - Who only looks is put where what it saw stands there, as soon as it was called: there it is in nobody's way.
- * - Who replaces the value, whatever it was, can have done so unseen right before another who does, if it was called by then. From then on it
- *   need not be put anywhere.
- * - Nobody is put there before somebody must return, but who leaves what another one who was called looks for.
- * - A value that somebody has yet to find, and that nobody can put there again in time, must not be replaced.
- * - Of two that do the same the one that returned first comes first.
+ * - A read-only operation is placed as soon as it has been invoked and its value is current, because it
+ *   cannot affect other operations.
+ * - An unconditional write can take effect unobserved just before another one, if it was invoked by then.
+ *   After that point it does not need a position of its own.
+ * - An operation is placed before a return forces it only if it writes a value that another invoked operation
+ *   needs.
+ * - A value must not be overwritten if an operation still needs it and no operation can write it again in
+ *   time.
+ * - Of two equivalent operations, the one that returned first is placed first.
  */
 import { Configurations } from './configurations.ts';
 import { firstContradicted } from './contradicted.ts';
@@ -19,28 +22,34 @@ import { Remaining } from './remaining.ts';
 import { STEPS_BETWEEN_LOOKS, type SearchBudget, type SearchResult } from './search-result.ts';
 import { Supply } from './supply.ts';
 
-/** That the first attempt may take; each later one twice as many. Most histories take a tenth. */
+/**
+ * The step budget per operation for the first attempt. It doubles with each attempt. Most histories need a
+ * tenth of it.
+ */
 const STEPS_AN_OPERATION = 500;
-/** Without getting further, before a hasty attempt leaps back, by so many calls and returns; each time that does not help by more. */
+/**
+ * After this many steps without progress, a heuristic attempt jumps back by `LEAP_PLACES` positions. The
+ * distance grows with each jump that does not help.
+ */
 const PATIENCE_STEPS = 100_000;
 const LEAP_PLACES = 150;
 const LEAP_GROWTH = 1.5;
 
-/** Where the search has a choice. */
+/** A choice point of the search. */
 interface Turn {
   readonly value: number;
   readonly freeUntil: number;
-  /** The place of the first return that is left. */
+  /** The position of the first remaining return. */
   readonly deadline: number;
   readonly moves: readonly Move[];
   tried: number;
-  /** How many moves were made before. */
+  /** The number of moves made before this choice point. */
   readonly made: number;
 }
 
 interface Made {
   readonly move: Move;
-  /** The place of the first return that was left then; 0 for who only looked. */
+  /** The position of the first remaining return when the move was made, or 0 for a read-only operation. */
   readonly deadline: number;
 }
 
@@ -55,18 +64,27 @@ export class ValueSearch {
   readonly #made: Made[] = [];
   #steps = 0;
   #looksAt = STEPS_BETWEEN_LOOKS;
-  /** The place of the return that no order got past. */
+  /** The position of the return that no order got past. */
   #stuckAt = 0;
   readonly #stepsMax: number;
-  /** It leaps back where it is stuck and tries its luck, rather than everything. */
+  /**
+   * True if this attempt jumps back and reorders its moves when it is stuck, instead of searching
+   * exhaustively.
+   */
   readonly #isHasty: boolean;
   #hasLeapt = false;
   #leapPlaces = LEAP_PLACES;
-  /** The place of the last return that it came to, and until when it waits for a later one. */
+  /**
+   * The position of the furthest return reached. `#patientUntil` is the step count at which the search jumps
+   * back unless it gets further.
+   */
   #reached = 0;
   #patientUntil = PATIENCE_STEPS;
 
-  /** @param attempt from 0: each may take longer; every other one is hasty, which finds most orders, and never that there is none */
+  /**
+   * @param attempt The attempt number, from 0. Each attempt has a larger budget. Even attempts jump back when
+   *   stuck, which finds most linearizations but cannot prove that none exists.
+   */
   constructor(values: HeldValues, operations: readonly Operation[], budget: SearchBudget, attempt: number) {
     this.#budget = budget;
     this.#tried = new Configurations(budget.cacheBytesMax);
@@ -78,7 +96,7 @@ export class ValueSearch {
     this.#next = new NextMoves(values, this.#remaining);
   }
 
-  /** Unknown without a reason: another attempt may find out. */
+  /** Runs the search. An unknown verdict without a reason means that another attempt may succeed. */
   run(): SearchResult {
     this.#stuckAt = firstContradicted(this.#values, this.#remaining) ?? this.#supply.firstLack() ?? 0;
     if (this.#stuckAt !== 0) return this.#result('not-linearizable', undefined);
@@ -99,7 +117,10 @@ export class ValueSearch {
     }
   }
 
-  /** What was wrong was done a little earlier, as a rule, and it would take for ever to try everything that came after it. */
+  /**
+   * Jumps back several choice points. The wrong choice is usually a little earlier, and trying everything
+   * after it would take too long.
+   */
   #leap(turns: Turn[]): void {
     while (turns.length > 1 && (turns.at(-1)?.deadline ?? 0) > this.#reached - this.#leapPlaces) turns.pop();
     const last = turns.at(-1);
@@ -111,7 +132,7 @@ export class ValueSearch {
     this.#tried = new Configurations(this.#budget.cacheBytesMax);
   }
 
-  /** undefined: that leads nowhere. */
+  /** Applies a move. Returns undefined if it leads to a dead end. */
   #follow(turn: Turn, move: Move): Turn | 'done' | undefined {
     const leaves = this.#values.leaves[move < 0 ? ~move : move] ?? -1;
     const isUnseen = move < 0;
@@ -140,7 +161,10 @@ export class ValueSearch {
     return { value, freeUntil, deadline, moves, tried: 0, made: this.#made.length };
   }
 
-  /** @returns the place of the first return that is left; 0 if there is none */
+  /**
+   * Places all read-only operations that fit, and returns the position of the first remaining return, or 0 if
+   * there is none.
+   */
   #placeLookers(value: number): number {
     const { next, returnedAt } = this.#remaining;
     const { finds, findsNot, leaves } = this.#values;
@@ -193,7 +217,10 @@ export class ValueSearch {
     };
   }
 
-  /** Whoever went unseen stands right before the first who replaced its value and could do so. */
+  /**
+   * Builds the final order. Each unobserved write goes just before the first unconditional write that could
+   * have hidden it.
+   */
   #order(): number[] {
     const unseen = this.#made
       .flatMap(({ move }) => (move < 0 ? ~move : []))

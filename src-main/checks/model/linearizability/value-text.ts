@@ -1,9 +1,9 @@
-/** Values and operations for people. */
+/** Formats values and operations for display. */
 import type { Operation, Step, Value } from './operation.ts';
 
 const CHARACTERS_MAX = 40;
 
-/** Long ones by their beginning and end. */
+/** Formats a value. A long value is shortened to its beginning and end. */
 export function valueText(value: Value): string {
   if (value === null) return 'nothing';
   const text = String(value);
@@ -13,12 +13,12 @@ export function valueText(value: Value): string {
   return `${text.slice(0, half)}…${text.slice(-half)}`;
 }
 
-/** `1, 2`. */
+/** Formats a list of values, such as `1, 2`. */
 export function listText(values: readonly Value[]): string {
   return values.length === 0 ? 'nothing' : valueText(values.map(valueText).join(', '));
 }
 
-/** `read 7`, `cas 1 to 2, unequal`, `read 1, 2 from x and append 3 to x`. */
+/** Formats an operation, such as `read 7`, `cas 1 to 2, mismatch` or `read 1, 2 from x and append 3 to x`. */
 export function operationText(operation: Operation): string {
   const { call, value, expected, result, partial, elements, steps } = operation;
   if (steps !== undefined) return steps.map((step) => stepText(step, operation)).join(' and ');
@@ -37,7 +37,7 @@ export function operationText(operation: Operation): string {
     case 'free':
       return 'release';
     default:
-      // A cas tells only what it wrote.
+      // A cas that was reduced to its effect shows only the value that it wrote.
       return `${call}${value === undefined ? '' : ` ${valueText(value)}`}${expected === undefined ? '' : ' by cas'}`;
   }
 }
@@ -49,7 +49,7 @@ function stepText({ call, key, value = null, list }: Step, { result, partial }: 
   return `read ${given} from ${key}`;
 }
 
-/** A read without the elements that operations left out had put there. */
+/** Formats the result of a read without the elements that omitted operations wrote. */
 function partText(values: readonly Value[]): string {
   return values.length === 0 ? 'none of these' : `… ${listText(values)} …`;
 }

@@ -1,4 +1,7 @@
-/** The operations on one key from one moment at which it is certain what stood there to the next, and whether they have an order. Pure. */
+/**
+ * Checks one window of a key's history: the operations between two points at which the key's value is
+ * certain.
+ */
 import { writtenBy, type Call } from './call.ts';
 import { explain } from './explain.ts';
 import { noOrderOf } from './no-order.ts';
@@ -10,25 +13,30 @@ import { replayWitness, type Placed } from './witness.ts';
 
 export interface Window {
   readonly key: string;
-  /** What left there what stood there first, as a write that returned before all others were called; undefined: nothing stood there. */
+  /**
+   * The write that produced the window's initial value, treated as having returned before all other calls.
+   * Undefined if the key did not exist.
+   */
   readonly before: Call | undefined;
-  /** What stood there earlier, for explanations. */
+  /** Earlier writes to the key, kept for explanations. */
   readonly former: readonly Call[];
   readonly calls: readonly Call[];
-  /** Writes of which nobody knows whether they took effect, of this window and all before it. */
+  /** Writes with an unknown outcome, from this window and all earlier ones. */
   readonly open: readonly Call[];
 }
 
 export interface WindowSearched {
   readonly verdict: SearchVerdict;
-  /** Present where there is no order: the sentence, and the operations that contradict each other. */
+  /** Set if the window is not linearizable: a description, and the contradicting operations. */
   readonly flaw?: { readonly text: string; readonly calls: readonly Call[] };
 }
 
 /**
- * Whether the applied order gives what the clients saw; that takes no search, and is proof. undefined: it is none, and nothing is shown.
+ * Checks whether the applied order explains the clients' results, which proves linearizability without a
+ * search.
  *
- * @returns of the open writes, those whose effect was seen
+ * @returns The open writes whose effect was observed, or undefined if the applied order is invalid, which is
+ *   inconclusive.
  */
 export function inAppliedOrder(window: Window): readonly Call[] | undefined {
   const placed = placeAll(window);
@@ -36,7 +44,7 @@ export function inAppliedOrder(window: Window): readonly Call[] | undefined {
   return replayWitness(keyValue, placed.order).verdict === 'linearizable' ? placed.seen : undefined;
 }
 
-/** Whether there is any order. */
+/** Searches for any linearization of the window. */
 export function searchWindow(window: Window, budget: SearchBudget): WindowSearched {
   const { key, before, former, calls, open } = window;
   const all = [...(before === undefined ? [] : [before]), ...open, ...calls];
@@ -47,7 +55,7 @@ export function searchWindow(window: Window, budget: SearchBudget): WindowSearch
   const { contradiction } = explain(keyValue, operations, result, key);
   const some = all.filter(({ operation }) => contradiction.some(({ id }) => id === operation.id));
   const found = new Set(some.map(({ operation }) => foundBy(operation)));
-  // Whatever they contradict each other in, they do so because of what stood there.
+  // Include the earlier writes, because the contradiction depends on the values that they left.
   const few = [
     ...former.filter(({ operation }) => found.has(writtenBy(operation))),
     ...all.filter((call) => call === before || some.includes(call)),
@@ -56,7 +64,10 @@ export function searchWindow(window: Window, budget: SearchBudget): WindowSearch
   return { verdict, flaw: { text: noOrderOf(key, told), calls: few } };
 }
 
-/** An open write stands right before the first operation that saw it. undefined: some have no place. */
+/**
+ * Positions the calls in the applied order. An open write goes just before the first operation that observed
+ * it. Returns undefined if any call has no position.
+ */
 function placeAll({ before, calls, open }: Window): { order: Placed[]; seen: Call[] } | undefined {
   const order: Placed[] = before === undefined ? [] : [{ operation: before.operation, at: -1 }];
   for (const { operation, at } of calls) {

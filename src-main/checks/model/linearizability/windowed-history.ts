@@ -1,7 +1,8 @@
 /**
- * Whether the clients of a key-value store saw one copy of it (Herlihy and Wing 1990), judged while they call, and in windows, so that a
- * run of days takes no more memory than one of minutes. Keys are judged apart (locality, §3.3). A window of a key ends with an operation
- * that was alone on it while it was under way: whoever was called before had returned, whoever is called later finds what it left. Pure.
+ * Checks the history of a key-value store for linearizability (Herlihy and Wing 1990) while the clients are
+ * running. It works in windows, so memory use does not grow with the length of the run. Keys are checked
+ * independently (locality, §3.3). A key's window ends with an operation that overlapped no other on that key:
+ * all earlier operations have returned, and all later ones see its result.
  */
 import type { OperationId } from '../../../consensus/replica.ts';
 import type { EventRef } from '../finding.ts';
@@ -29,36 +30,41 @@ interface Key {
   calls: Call[];
   open: Call[];
   readonly underWay: Set<UnderWay>;
-  /** How many calls there may be before the applied order is to end a window. */
+  /** The number of calls at which the window is cut using the applied order. */
   cutAt: number;
-  /** What stood there first is what the applied order says, and another order may say otherwise. */
+  /**
+   * True if the window's initial value was taken from the applied order. Another valid order might give a
+   * different value.
+   */
   isAssumed: boolean;
-  /** There were more open writes than are kept, and a forgotten one may still take effect. */
+  /** True if open writes were dropped because of `openMax`. A dropped write may still take effect. */
   hasForgotten: boolean;
-  /** What stands there is not known: nothing is judged until an operation was alone. */
+  /** True if the current value is unknown. Checking resumes after an operation that overlaps no other. */
   isLost: boolean;
 }
 
 export interface HistoryLimits {
-  /** After so many operations on one key of which none was alone the applied order ends the window. */
+  /**
+   * After this many consecutive overlapping operations on a key, the window is cut using the applied order.
+   */
   readonly callsAtOnce: number;
-  /** So many are kept at most. */
+  /** The maximum number of calls to keep per key. */
   readonly callsMax: number;
-  /** Writes to one key of which nobody knows whether they took effect. */
+  /** The maximum number of writes with an unknown outcome to keep per key. */
   readonly openMax: number;
-  /** For the search in one window. */
+  /** Creates the budget for the search in one window. */
   readonly budget: () => SearchBudget;
 }
 
-/** A read that is too old is so by a few writes, as a rule. */
+/** The number of earlier writes to keep. A stale read is usually only a few writes behind. */
 const FORMER_MAX = 4;
 const UNEXPLAINED = 'the applied order does not explain what was seen, and another may';
 
 export class WindowedHistory {
-  /** Operations that were judged. */
+  /** The number of operations checked. */
   checked = 0;
   violations = 0;
-  /** Why not everything could be judged; the first reason stays. */
+  /** Why some operations could not be checked. Only the first reason is kept. */
   doubt: string | undefined;
   readonly #limits: HistoryLimits;
   readonly #found: (finding: HistoryFinding) => void;
@@ -76,7 +82,11 @@ export class WindowedHistory {
     return this.#keys.size;
   }
 
-  /** What stood there before anybody called, and writes that may still take effect. @param at where that is told */
+  /**
+   * Sets the initial state, including writes that may still take effect.
+   *
+   * @param at The event that findings cite for these operations.
+   */
   begin(operations: readonly Operation[], at: EventRef): void {
     for (const operation of operations) {
       const key = this.#key(operation.key ?? '');
@@ -86,7 +96,7 @@ export class WindowedHistory {
     }
   }
 
-  /** A read that was asked for however old promises nothing. */
+  /** Records an invocation. Stale reads are ignored, because they do not promise linearizability. */
   invoke(event: EventOf<'invoke'>): void {
     if (event.stale === true || this.#isBlind) return;
     if (event.incarnation !== this.#incarnation) this.#abandon(event.incarnation);
@@ -107,7 +117,8 @@ export class WindowedHistory {
       this.#leaveOpen(underWay);
       return;
     }
-    // A failure that has no entry never reached the state machine; a compare-and-set that has one compared unequal.
+    // A failed operation without a log index never reached the state machine. A compare-and-set that has one
+    // failed its comparison.
     if (event.outcome === 'fail' && (event.index === undefined || underWay.event.call !== 'cas')) return;
     const call = returnedCall(underWay.event, event);
     key.calls.push(call);
@@ -115,7 +126,7 @@ export class WindowedHistory {
     else if (key.calls.length >= key.cutAt) this.#cut(key);
   }
 
-  /** Events of the clients are missing: who calls, and what was written, is not known from here on. */
+  /** Stops checking because client events are missing, so later calls and values cannot be known. */
   miss(reason: string): void {
     this.doubt ??= reason;
     this.#isBlind = true;
@@ -123,13 +134,13 @@ export class WindowedHistory {
     this.#keys.clear();
   }
 
-  /** Nobody calls any more. */
+  /** Checks the remaining windows after the last call. */
   finish(): void {
     this.#abandon(this.#incarnation);
     for (const key of this.#keys.values()) this.#judge(key, key.calls);
   }
 
-  /** The process of the clients has ended: nobody heard what became of what was under way. */
+  /** Treats all in-flight operations as having an unknown outcome, because the client process has ended. */
   #abandon(incarnation: number): void {
     this.#incarnation = incarnation;
     for (const underWay of this.#underWay.values()) {
@@ -148,7 +159,7 @@ export class WindowedHistory {
     this.#lose(key, `nobody knows whether more than ${this.#limits.openMax} writes took effect`);
   }
 
-  /** The window ends with this operation, which was alone. */
+  /** Ends the window with `last`, an operation that overlapped no other. */
   #close(key: Key, last: Call): void {
     const { before } = key;
     const left = writerOf(last, key);
@@ -157,12 +168,15 @@ export class WindowedHistory {
       key.former = [...key.former.slice(1 - FORMER_MAX), before];
     key.before = left;
     this.#restart(key, []);
-    // What a read gave that has no place in any order says nothing of what stands there.
+    // After a violation, the result of a read does not reveal the current value.
     key.isLost = standing === 'flawed' && last.operation.call === 'read';
     key.isAssumed = key.hasForgotten;
   }
 
-  /** No operation was alone for long: what stands in the applied order before everything that is under way or still to come is judged. */
+  /**
+   * Cuts a window in which operations kept overlapping. Checks the calls that precede all in-flight and
+   * future operations in the applied order.
+   */
   #cut(key: Key): void {
     const end = firstFreePlace(key);
     const calls = key.calls.filter(({ at = Infinity }) => at <= end);
@@ -178,7 +192,7 @@ export class WindowedHistory {
     this.#lose(key, 'too many operations overlap with one that is still under way');
   }
 
-  /** Until an operation is alone. */
+  /** Suspends checking of the key until an operation overlaps no other. */
   #lose(key: Key, reason: string): void {
     this.doubt ??= `of ${key.name} not everything could be judged: ${reason}`;
     key.isLost = true;
@@ -189,7 +203,10 @@ export class WindowedHistory {
     key.cutAt = calls.length + this.#limits.callsAtOnce;
   }
 
-  /** @returns in order: the applied order gives what they gave; flawed: no order does */
+  /**
+   * Checks a window. Returns `in order` if the applied order explains the results, and `flawed` if no order
+   * does.
+   */
   #judge(key: Key, calls: readonly Call[]): 'in order' | 'flawed' | 'unclear' {
     const { name, before, former, open } = key;
     if (key.isLost || calls.length === 0) return 'unclear';
@@ -234,7 +251,10 @@ export class WindowedHistory {
   }
 }
 
-/** Up to there nothing can come into the applied order that is not there: who was called later stands behind what had returned. */
+/**
+ * Returns the position up to which the applied order is final. An in-flight operation must come after every
+ * operation that returned before it was invoked.
+ */
 function firstFreePlace({ calls, underWay }: Key): number {
   let end = Infinity;
   for (const { event } of underWay) {
@@ -246,19 +266,22 @@ function firstFreePlace({ calls, underWay }: Key): number {
   return end;
 }
 
-/** The write that left what the last operation of a window found or wrote. */
+/** Returns the write that produced the value that the window's last operation read or wrote. */
 function writerOf(last: Call, { before, calls, open }: Key): Call | undefined {
   const left = leaves(last.operation);
   const wrote = [last, ...calls, ...open, ...(before === undefined ? [] : [before])].find(
     ({ operation }) => writtenBy(operation) === left,
   );
   if (wrote === undefined) return undefined;
-  // It had taken effect when the last one returned.
+  // The write had taken effect by the time the last operation returned.
   const { completed } = last.operation;
   return { ...wrote, at: -1, operation: { ...asWrite(wrote.operation, left ?? null), completed } };
 }
 
-/** The last in the applied order; nobody who returns before any of them was called may stand behind it. */
+/**
+ * Returns the last write in the applied order. It is timed at the latest invocation among the calls, so that
+ * no later operation can be ordered before it.
+ */
 function lastWriterOf(calls: readonly Call[], before: Call | undefined): Call | undefined {
   const order = calls.toSorted((a, b) => (a.at ?? 0) - (b.at ?? 0));
   const last = order.findLast(({ operation }) => writtenBy(operation) !== undefined) ?? before;
@@ -268,7 +291,9 @@ function lastWriterOf(calls: readonly Call[], before: Call | undefined): Call | 
   return { ...last, at: -1, operation: { ...operation, invoked, completed: invoked } };
 }
 
-/** A compare-and-set that succeeded needs no more what it compared with. */
+/**
+ * Converts an operation to a plain write. A successful compare-and-set no longer needs its expected value.
+ */
 function asWrite({ expected: _compared, ...operation }: Operation, value: Value): Operation {
   return { ...operation, call: value === null ? 'delete' : 'write', value, result: null };
 }

@@ -1,32 +1,39 @@
 /**
- * The applied order of the state machine as a witness: if it keeps to real time and the model gives every result in it, the history is
- * linearizable, and that takes no search. If not, nothing is shown but that this order is none.
+ * Uses the state machine's applied order as a witness. If that order respects real time and the model
+ * reproduces every result, the history is linearizable without a search. Otherwise the result is
+ * inconclusive, because another order may be valid.
  */
 import type { Model } from './model.ts';
 import type { Operation } from './operation.ts';
 
 export interface Placed {
   readonly operation: Operation;
-  /** Where it stands: the index of its entry; of a read without one, half behind the entry that it was served at. */
+  /**
+   * The position in the applied order: the index of the operation's entry. A read without an entry gets the
+   * index at which it was served, plus 0.5.
+   */
   readonly at: number;
 }
 
 export interface WitnessReport {
   readonly verdict: 'linearizable' | 'not-shown';
-  /** Operations that had a place. */
+  /** The number of operations that have a position in the applied order. */
   readonly operations: number;
-  /** Why the order is none, and the operations that show it. */
+  /** Why the applied order is invalid, and the operations that show it. */
   readonly flaw: { readonly text: string; readonly operations: readonly string[] } | undefined;
 }
 
-/** `n log n` for `n` operations, of any number of keys. */
+/** Verifies the applied order. Takes O(n log n) time for n operations on any number of keys. */
 export function replayWitness(model: Model, placed: readonly Placed[]): WitnessReport {
   const order = placed.toSorted((a, b) => a.at - b.at);
   const flaw = breaksRealTime(order) ?? breaksModel(model, order);
   return { verdict: flaw === undefined ? 'linearizable' : 'not-shown', operations: placed.length, flaw };
 }
 
-/** Going up the order, nobody may have returned before one of those below was called. Those at one place are free among themselves. */
+/**
+ * Finds an operation that returned before an earlier-ordered operation was invoked. Operations at the same
+ * position may be in any order.
+ */
 function breaksRealTime(order: readonly Placed[]): WitnessReport['flaw'] {
   let latest: Operation | undefined;
   for (let from = 0; from < order.length;) {

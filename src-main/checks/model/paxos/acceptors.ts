@@ -1,6 +1,6 @@
 /**
- * Acceptances, promises and the values they choose, taken from what nodes did, not from what they say: an acceptance counts once its write
- * is complete, a promise once the candidate has it.
+ * Tracks acceptances, promises and chosen values from what nodes did rather than from what they claim. An
+ * acceptance counts once its write completes, and a promise once the candidate receives it.
  */
 import { quorumsAmong, type Quorums } from '../../../consensus/paxos/options.ts';
 import type { LogIndex, NodeId, Term } from '../../../consensus/replica.ts';
@@ -9,7 +9,7 @@ import { refOf, type EventRef } from '../finding.ts';
 import { RecentMap } from '../recent-map.ts';
 import type { Handlers, PayloadOf, Watch } from '../rule.ts';
 
-/** Slots `first..last`, whose values were first proposed in ballot `term`, accepted in `ballot`. */
+/** The slots `first..last`, accepted in `ballot`. Their values were first proposed in ballot `term`. */
 interface Run {
   readonly first: LogIndex;
   readonly last: LogIndex;
@@ -17,7 +17,7 @@ interface Run {
   readonly ballot: Term;
 }
 
-/** An acceptance that is durable. Slot and `term` name the value. */
+/** A durable acceptance. `slot` and `term` together identify the value. */
 export interface Vote {
   readonly slot: LogIndex;
   readonly term: Term;
@@ -26,7 +26,7 @@ export interface Vote {
   readonly at: EventRef;
 }
 
-/** A quorum holds the value of a slot in one ballot. */
+/** A value that a quorum has accepted for a slot in one ballot. */
 export interface Choice {
   readonly slot: LogIndex;
   readonly term: Term;
@@ -36,7 +36,7 @@ export interface Choice {
 
 interface Acceptor {
   incarnation: number;
-  /** Accepted, and in no write that has begun. */
+  /** Acceptances whose disk write has not started yet. */
   asked: Run[];
   writing: Run[];
 }
@@ -49,19 +49,22 @@ interface SlotVotes {
 const NONE: readonly Vote[] = [];
 
 export class Acceptors {
-  /** Acceptances that the present event made durable. `choices` are the values that they chose, also for a second time. */
+  /**
+   * The acceptances that the current event made durable. `choices` lists the values that became chosen,
+   * including repeats.
+   */
   fresh: readonly Vote[] = [];
   readonly choices: Choice[] = [];
-  /** Ballot -> those whose whole promises its proposer had when it began to propose. */
+  /** For each ballot, the nodes whose complete promises the proposer had when it started proposing. */
   readonly quorums = new RecentMap<Term, ReadonlySet<NodeId>>();
-  /** Slots up to here are forgotten. */
+  /** Slots up to this index have been evicted. */
   forgottenTo: LogIndex = 0;
   readonly #watch: Watch;
   readonly #acceptors = new Map<NodeId, Acceptor>();
   readonly #slots: RecentMap<LogIndex, SlotVotes>;
-  /** Whole promises under way, by message. */
+  /** The ballot of each complete promise in flight, by message id. */
   readonly #promises = new RecentMap<MessageId, Term>();
-  /** Ballot -> whose promises have arrived. */
+  /** For each ballot, the nodes whose promises have arrived. */
   readonly #promised = new RecentMap<Term, Set<NodeId>>();
 
   constructor(watch: Watch) {
@@ -102,7 +105,7 @@ export class Acceptors {
     },
   };
 
-  /** How many make a quorum of either phase; undefined while nobody has said who takes part. */
+  /** The quorum sizes of the two phases, or undefined until the membership is known. */
   get needed(): Quorums | undefined {
     for (const { configuration } of this.#watch.cluster.nodes) {
       const voters = configuration?.voters.length ?? 0;
@@ -115,12 +118,15 @@ export class Acceptors {
     return this.#slots.get(slot)?.votes ?? NONE;
   }
 
-  /** The first value that was chosen for the slot. */
+  /** Returns the first value that was chosen for the slot. */
   choiceOf(slot: LogIndex): Choice | undefined {
     return this.#slots.get(slot)?.choice;
   }
 
-  /** Values that were chosen in the run that this one was forked from; disks need not show by whom, because a later ballot may have begun on them. */
+  /**
+   * Records values that were chosen in the run that this one was forked from. The disks may no longer show
+   * the quorum, because a later ballot may have started on them.
+   */
   #inherit({ first, last, term, hash }: PayloadOf<'inherited'>, head: EventHead): void {
     if (hash === undefined) return;
     const at = refOf(head);
@@ -128,12 +134,15 @@ export class Acceptors {
       this.#slots.set(slot, { votes: [], choice: { slot, term, ballot: term, at } });
   }
 
-  /** Values on the disk count as accepted: the last incarnation may have died before it could say that they were written. */
+  /**
+   * Counts the values on disk as accepted. The previous incarnation may have crashed before it recorded the
+   * write.
+   */
   #start({ log }: PayloadOf<'node-started'>, at: EventHead): void {
     this.#acceptors.set(at.source, { incarnation: at.incarnation, asked: [], writing: [] });
     for (const { first, last, term, ballot } of log)
       if (ballot !== undefined) this.#count([{ first, last, term, ballot }], at);
-    // The disk does not tell when they were accepted.
+    // The disk does not record when these values were accepted.
     this.fresh = NONE;
   }
 
@@ -146,7 +155,7 @@ export class Acceptors {
     return acceptor;
   }
 
-  /** From now on its proposer proposes. */
+  /** Fixes the ballot's quorum at the point where its proposer starts proposing. */
   #closeQuorum(ballot: Term, proposer: NodeId): void {
     this.quorums.set(ballot, new Set([...this.#promisedIn(ballot), proposer]));
   }
@@ -172,7 +181,7 @@ export class Acceptors {
     this.fresh = fresh;
   }
 
-  /** @returns false for one that was counted before */
+  /** Counts a vote. Returns false if it was already counted. */
   #vote(vote: Vote): boolean {
     const { slot, term, ballot, node, at } = vote;
     if (slot <= this.forgottenTo) return false;

@@ -2,8 +2,9 @@ import type { Handlers, Rule, Watch } from '../rule.ts';
 import type { Acceptors, Choice } from './acceptors.ts';
 
 /**
- * At most one value of a slot is ever held by a quorum in one ballot, and a client or a leader's gap brought it (tlaplus/Examples, `Voting.tla`,
- * VotesSafeImpliesConsistency; Paxos Made Simple §2.1).
+ * Checks that at most one value per slot is ever accepted by a quorum in one ballot, and that it came from a
+ * client or from a leader filling a gap (tlaplus/Examples, `Voting.tla`, VotesSafeImpliesConsistency; Paxos
+ * Made Simple §2.1).
  */
 export class ChosenOnce implements Rule {
   readonly id = 'chosen-once';

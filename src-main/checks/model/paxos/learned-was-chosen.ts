@@ -11,7 +11,10 @@ interface Learned {
   readonly at: EventRef;
 }
 
-/** A quorum has accepted, in one ballot and on its disks, every value that a node calls chosen (Paxos Made Simple §2.1). */
+/**
+ * Checks that every value that a node learns was durably accepted by a quorum in one ballot (Paxos Made
+ * Simple §2.1).
+ */
 export class LearnedWasChosen implements Rule {
   readonly id = 'learned-was-chosen';
   readonly follows: readonly [Acceptors];
@@ -41,7 +44,7 @@ export class LearnedWasChosen implements Rule {
     const by = refOf(at);
     for (let slot = first; slot <= last; slot++) {
       const learned = { slot, term: node.log.termAt(slot), at: by };
-      // Who accepted it may have done so at this very moment.
+      // The deciding acceptance may have the same timestamp and not have been fed yet.
       if (this.follows[0].choiceOf(slot) === undefined) this.#learned.push(learned);
       else this.#judge(learned);
     }

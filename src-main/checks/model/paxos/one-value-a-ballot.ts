@@ -9,12 +9,15 @@ import type { Handlers, PayloadOf, Rule, Watch } from '../rule.ts';
 interface Proposed {
   readonly ballot: Term;
   readonly term: Term;
-  /** What it holds, where that was said. */
+  /** The contents of the entry, if they were recorded. */
   content: CreatedEntry | undefined;
   readonly by: EventRef;
 }
 
-/** In one ballot a slot is proposed one value, across restarts of the proposer too (tlaplus/Examples, `Voting.tla`, OneValuePerBallot). */
+/**
+ * Checks that at most one value is proposed for a slot in each ballot, even if the proposer restarts
+ * (tlaplus/Examples, `Voting.tla`, OneValuePerBallot).
+ */
 export class OneValueABallot implements Rule {
   readonly id = 'one-value-a-ballot';
   checked = 0;

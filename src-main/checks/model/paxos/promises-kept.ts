@@ -4,7 +4,7 @@ import { RecentMap } from '../recent-map.ts';
 import type { Handlers, Rule, Watch } from '../rule.ts';
 import type { Acceptors } from './acceptors.ts';
 
-/** What binds whoever sends it to accept nothing lower. */
+/** The message types that commit their sender to rejecting lower ballots. */
 const BINDING: ReadonlySet<string> = new Set(['Prepare', 'Promise', 'Accepted', 'HeartbeatReply']);
 
 interface Promised {
@@ -13,20 +13,21 @@ interface Promised {
   readonly by: EventRef;
 }
 
-/** The slot that a message of {@link BINDING} is about; 0: all of them. */
+/** Returns the slot that a {@link BINDING} message applies to, or 0 for all slots. */
 type SlotOf = (body: object) => LogIndex;
 
 const ALL_SLOTS: SlotOf = () => 0;
 
-/** Where each slot has promises of its own. */
+/** Returns the slot of a promise in basic Paxos, where each slot has its own promises. */
 export const slotOfPromise: SlotOf = (body) => {
   const { from, slots } = body as { readonly from?: LogIndex; readonly slots?: readonly [[LogIndex]] };
   return from ?? slots?.[0][0] ?? 0;
 };
 
 /**
- * After a Promise, an Accepted, an answer to a heartbeat, or a Prepare of its own, of ballot b, a node accepts nothing of a lower one, across restarts and on whatever disk:
- * others count on it (tlaplus/Examples, `Voting.tla`, VoteFor; `Paxos.tla`, Phase2b).
+ * Checks that a node never accepts a ballot lower than one for which it sent a Prepare, Promise, Accepted or
+ * heartbeat reply. This applies across restarts and disk replacements, because other nodes rely on those
+ * messages (tlaplus/Examples, `Voting.tla`, VoteFor; `Paxos.tla`, Phase2b).
  */
 export class PromisesKept implements Rule {
   readonly id = 'promises-kept';

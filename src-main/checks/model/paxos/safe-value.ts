@@ -13,8 +13,9 @@ interface Proposal {
 }
 
 /**
- * What a leader proposes for a slot is the value of the highest ballot that anybody of its quorum had accepted, and free only if nobody had; and
- * there was such a quorum. It is judged by what those acceptors did, not by what they said (tlaplus/Examples, `Voting.tla`, ShowsSafeAt).
+ * Checks that a leader has a quorum of promises and proposes the highest-ballot value that the quorum
+ * accepted for the slot. It may choose freely only if there is no such value. The rule uses what the
+ * acceptors did, not what they reported (tlaplus/Examples, `Voting.tla`, ShowsSafeAt).
  */
 export class SafeValue implements Rule {
   readonly id = 'safe-value';

@@ -8,7 +8,7 @@ import { UNKNOWN_TERM } from '../log-runs.ts';
 import { isKnown } from '../rule.ts';
 import type { PayloadOf, Handlers, Rule, Watch } from '../rule.ts';
 
-/** What a leader has committed at this moment. */
+/** A commit by a leader at the current timestamp. */
 interface Commit {
   readonly leader: NodeId;
   readonly leaderTerm: Term;
@@ -21,9 +21,10 @@ interface Commit {
 type Half = 'outgoing' | 'voters';
 
 /**
- * When the commit index of a leader rises, a quorum of the configuration in force there has synced the entry, or a snapshot behind
- * it; of a joint one a majority of each half (etcd-io/raft, `etcdraft.tla`, CommittedIsDurableInv). A disk counts whatever
- * became of its node, and one that was wiped counts with what it held: it had been synced.
+ * Checks that when a leader's commit index increases, a quorum of its active configuration has synced the
+ * entry or a snapshot that includes it. A joint configuration needs a majority of each half (etcd-io/raft,
+ * `etcdraft.tla`, CommittedIsDurableInv). A disk counts even if its node is down, and a wiped disk counts
+ * with what it had synced.
  */
 export class CommittedIsDurable implements Rule {
   readonly id = 'committed-is-durable';

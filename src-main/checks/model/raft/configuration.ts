@@ -6,9 +6,10 @@ import { isKnown } from '../rule.ts';
 import type { PayloadOf, Handlers, Rule, Watch } from '../rule.ts';
 
 /**
- * What a leader does to the membership in its own term: one change pending (dissertation §4.1), none before an entry of its own term
- * is committed (Ongaro, raft-dev, 2015-07-10), and no two configurations in succession with quorums that need not overlap: they are
- * one server apart, or a joint one shares a half with the one beside it (§4.1, §4.3).
+ * Checks the membership changes that a leader makes in its term. At most one change may be pending
+ * (dissertation §4.1). None may be made before an entry of the leader's term is committed (Ongaro, raft-dev,
+ * 2015-07-10). Consecutive configurations must have overlapping quorums: they differ by one server, or one is
+ * joint and shares a half with the other (§4.1, §4.3).
  */
 export class ConfigurationRule implements Rule {
   readonly id = 'configuration';
@@ -55,7 +56,7 @@ export class ConfigurationRule implements Rule {
     this.#watch.findings.report(this.id, sentence, at, [roleSince]);
   }
 
-  /** Entries that hold configurations are known by who created them, adopted or not. */
+  /** Configuration entries are tracked from their creation, whether or not they have been adopted. */
   #requireNothingPending(at: EventHead, leader: NodeFacts, index: LogIndex): void {
     const { configurations } = this.#watch.created;
     for (let last = configurations.length - 1; last >= 0; last--) {
@@ -81,7 +82,7 @@ export class ConfigurationRule implements Rule {
   }
 }
 
-/** Whether every quorum of the one overlaps with every quorum of the other by one of the ways that Raft knows. */
+/** True if the change is one of those for which Raft guarantees that the old and new quorums overlap. */
 function succeeds(before: Configuration, after: Configuration): boolean {
   if (after.voters.length === 0) return false;
   const leaves = before.outgoing.length > 0;
@@ -97,7 +98,7 @@ function sameSet(left: readonly NodeId[], right: readonly NodeId[]): boolean {
   return countMissing(left, right) === 0 && countMissing(right, left) === 0;
 }
 
-/** How many of `nodes` are not among `others`. */
+/** Returns the number of `nodes` that are not in `others`. */
 function countMissing(nodes: readonly NodeId[], others: readonly NodeId[]): number {
   let missing = 0;
   for (const node of nodes) if (!others.includes(node)) missing++;

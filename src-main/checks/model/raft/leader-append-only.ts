@@ -2,7 +2,7 @@ import type { EventHead } from '../../../trace/model/events.ts';
 import type { NodeFacts } from '../known-nodes.ts';
 import type { Handlers, Rule, Watch } from '../rule.ts';
 
-/** A leader never truncates or overwrites its own log; it only appends (Raft §5.3). */
+/** Checks that a leader only appends to its log and never truncates or overwrites it (Raft §5.3). */
 export class LeaderAppendOnly implements Rule {
   readonly id = 'leader-append-only';
   checked = 0;

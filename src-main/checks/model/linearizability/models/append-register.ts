@@ -3,7 +3,7 @@ import type { Operation } from '../operation.ts';
 import { valueText } from '../value-text.ts';
 import { seenTexts } from './seen-texts.ts';
 
-/** A text a key, to which is appended; begins empty. */
+/** A store with one string per key that supports appends. Every string starts empty. */
 export const appendKeyValue: Model<string> = {
   name: 'append-kv',
   initial: '',
@@ -33,8 +33,8 @@ export const appendKeyValue: Model<string> = {
 };
 
 /**
- * What is left of a text when some of those who appended are left out, is the text without their parts. undefined where the parts cannot be
- * told from each other: then a read belongs together with everybody who wrote.
+ * Describes subsets of a history: without some of the appends, a read returns the string without their parts.
+ * Returns undefined if the parts cannot be distinguished, in which case a read depends on every write.
  */
 function apart(history: readonly Operation[]): Apart | undefined {
   const written = history.filter(({ call }) => call !== 'read').map(({ value }) => String(value ?? ''));
@@ -67,7 +67,7 @@ function apart(history: readonly Operation[]): Apart | undefined {
   };
 }
 
-/** undefined where the text is not made of the parts, or in more than one way. */
+/** Splits a string into the given parts. Returns undefined if that is impossible or ambiguous. */
 function partsIn(
   text: string,
   parts: ReadonlySet<string>,

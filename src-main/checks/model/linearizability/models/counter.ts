@@ -3,7 +3,7 @@ import type { Operation, Value } from '../operation.ts';
 import type { SearchResult } from '../search-result.ts';
 import { valueText } from '../value-text.ts';
 
-/** A number to which others are added, also negative ones; begins with 0. */
+/** A counter that starts at 0. Increments may be negative. */
 export const counter: Model<number> = startingWith(0);
 
 function startingWith(initial: Value): Model<number> {
@@ -32,8 +32,8 @@ function startingWith(initial: Value): Model<number> {
 }
 
 /**
- * The first read that gave more than all that can have been added by then, or less than what certainly was: that needs no search, which for
- * many clients would take for ever. undefined says nothing.
+ * Finds the first read that is outside the bounds set by the additions so far. This avoids a search, which
+ * would be far too slow with many clients. Undefined is inconclusive.
  */
 function outOfBounds(initial: number, operations: readonly Operation[]): SearchResult | undefined {
   const moments = operations
@@ -42,10 +42,10 @@ function outOfBounds(initial: number, operations: readonly Operation[]): SearchR
       ...(completed === null ? [] : [{ at, moment: completed, isCall: false }]),
     ])
     .sort((a, b) => a.moment - b.moment || Number(b.isCall) - Number(a.isCall));
-  // An addition may count from its call on, and must from its return on.
+  // An addition may count from its invocation, and must count from its return.
   const called = { up: 0, down: 0 };
   const returned = { up: 0, down: 0 };
-  /** By read, what had returned when it was called. */
+  /** For each read, the sums of the additions that had returned when it was invoked. */
   const before = new Map<number, Readonly<typeof returned>>();
   for (const { at, isCall } of moments) {
     const { call, value, result } = operations[at] ?? {};

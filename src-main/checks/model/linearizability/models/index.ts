@@ -25,7 +25,7 @@ const MODELS: readonly Model[] = [
 
 export const MODEL_NAMES: readonly string[] = MODELS.map(({ name }) => name);
 
-/** The calls that each knows, and what they do. */
+/** A description of each model and the calls that it supports. */
 export const MODEL_WORDS: Readonly<Record<string, string>> = {
   register: '`read`, `write`',
   'cas-register': 'and `cas [old new]`, which fails where it compares unequal',
@@ -40,7 +40,12 @@ export const MODEL_WORDS: Readonly<Record<string, string>> = {
   'rw-register': 'transactions on registers, `[[:w 8 1] [:r 9 nil]]`',
 };
 
-/** @param initial what it begins with, if not as it always does; undefined for a model that there is not, or that begins in one way only */
+/**
+ * Returns the model with this name. Returns undefined if the name is unknown, or if `initial` is given and
+ * the model has a fixed initial state.
+ *
+ * @param initial Overrides the model's initial value.
+ */
 export function modelOf(name: string, initial?: Value): Model | undefined {
   const model = MODELS.find((one) => one.name === name);
   if (initial === undefined) return model;

@@ -6,7 +6,7 @@ import { precedenceOfLists } from './list-versions.ts';
 
 type Lists = ReadonlyMap<string, readonly Value[]>;
 
-/** Transactions that append to lists and read them, each at one moment; every list begins empty. */
+/** Atomic transactions that append to lists and read them. Every list starts empty. */
 export const listAppend: Model<Lists> = {
   name: 'list-append',
   initial: new Map(),
@@ -14,7 +14,7 @@ export const listAppend: Model<Lists> = {
   step,
   identify: (lists) => JSON.stringify([...lists].sort(([a], [b]) => (a < b ? -1 : 1))),
   search(operations) {
-    // Each element has one writer, so a read tells of everybody before it.
+    // If each element has a single writer, a read reveals all the appends before it.
     return hasTwins(operations) ? undefined : orderByPrecedence(operations, precedenceOfLists);
   },
   describe: (lists) =>
@@ -48,7 +48,7 @@ function isSame(a: readonly Value[], b: readonly Value[]): boolean {
   return a.length === b.length && a.every((value, at) => value === b[at]);
 }
 
-/** `add` hears of every element that was appended. */
+/** Calls `add` for every appended element. */
 function appendedIn(operations: readonly Operation[], add: (key: string, value: Value) => void): void {
   for (const { steps = [] } of operations)
     for (const { call, key, value = null } of steps) if (call === 'append') add(key, value);
@@ -80,7 +80,10 @@ function hasTwins(operations: readonly Operation[]): boolean {
   return new Elements(operations).count < count;
 }
 
-/** Without those who appended the rest, a read gives the elements that are left, and those that nobody ever appended. */
+/**
+ * Describes subsets of a history. Without the omitted appends, a read returns the remaining elements plus any
+ * that were never appended.
+ */
 function apart(history: readonly Operation[]): Apart {
   const appended = new Elements(history);
   return {

@@ -1,16 +1,19 @@
-/** The order that reads of lists give to transactions: the writer of an element that was read comes before, the writer of the next one after. */
+/**
+ * Derives precedence constraints from list reads: the writer of each element read precedes the reader, and
+ * the writer of the next element follows it.
+ */
 import type { Operation, Value } from '../operation.ts';
 import { Precedence, type Place } from '../precedence.ts';
 
-/** One transaction on one list: the elements that it found, and those that it appended. */
+/** One transaction's access to one list: the elements that it observed and those that it appended. */
 interface Touch {
   readonly at: number;
-  /** undefined: it did not look, or nobody knows. */
+  /** Undefined if the transaction did not read the list or its result is unknown. */
   found: readonly Value[] | undefined;
   readonly appended: Value[];
 }
 
-/** @param operations transactions, among them no two that append the same to one list */
+/** @param operations The transactions. No two may append the same element to the same list. */
 export function precedenceOfLists(operations: readonly Operation[]): Precedence {
   const precedence = new Precedence(operations.length);
   const lists = new Map<string, Touch[]>();
@@ -30,7 +33,7 @@ export function precedenceOfLists(operations: readonly Operation[]): Precedence 
   return precedence;
 }
 
-/** undefined for one that contradicts itself. */
+/** Returns a transaction's accesses by key, or undefined if the transaction contradicts itself. */
 function touchesOf(
   at: number,
   { steps = [], result, completed }: Operation,
@@ -68,10 +71,10 @@ function orderList(precedence: Precedence, touches: readonly Touch[]): void {
   let writer: number | undefined;
   for (let length = 0; length <= longest.length; length++) {
     const value = longest[length] ?? null;
-    // An element that stands there twice was appended once.
+    // An element that appears twice in the list was still appended only once.
     const next = places.get(value) === length ? writers.get(value) : undefined;
     const here = readers.get(length) ?? [];
-    // Nobody else may see a list between two elements of one transaction.
+    // No other transaction may observe the list between two appends of one transaction.
     if (next !== undefined && next === writer) {
       for (const reader of here) precedence.never(reader);
       continue;
@@ -95,7 +98,10 @@ function orderList(precedence: Precedence, touches: readonly Touch[]): void {
   }
 }
 
-/** Elements that nobody read were appended after all reads. Only one transaction can have read the last state and then appended. */
+/**
+ * Orders the appends that no read observed after all reads. Only one transaction can have read the final
+ * state and then appended.
+ */
 function appendRest(
   precedence: Precedence,
   touches: readonly Touch[],
@@ -118,7 +124,7 @@ function appendRest(
   for (const { at } of writers) if (at !== first?.at) precedence.before(rest, at);
 }
 
-/** Elements of one transaction stand together, as far as the list goes. */
+/** True if the elements that one transaction appended are contiguous, up to the end of the list. */
 function isInOnePiece(
   appended: readonly Value[],
   list: readonly Value[],
@@ -129,14 +135,18 @@ function isInOnePiece(
   return appended.every((value, at) => first + at >= list.length || list[first + at] === value);
 }
 
-/** The longest list that a transaction found. */
+/** Returns the longest list that any transaction observed. */
 function longestOf(touches: readonly Touch[]): readonly Value[] {
   let longest: readonly Value[] = [];
   for (const { found } of touches) if (found !== undefined && found.length > longest.length) longest = found;
   return longest;
 }
 
-/** @param isWhole it must be all of it */
+/**
+ * True if `list` is a prefix of `of`.
+ *
+ * @param isWhole Requires the two lists to be equal.
+ */
 function isBeginning(list: readonly Value[], of: readonly Value[], isWhole = false): boolean {
   if (isWhole ? list.length !== of.length : list.length > of.length) return false;
   return list.every((value, at) => value === of[at]);

@@ -2,8 +2,9 @@ import type { Apart, Model } from '../model.ts';
 import type { Operation } from '../operation.ts';
 
 /**
- * A lock: whoever holds it keeps all others out. An acquire or release that failed has changed nothing, and says nothing. `hold` and
- * `free` are what those that succeeded leave behind, whatever was before; no history calls them.
+ * A mutual-exclusion lock. A failed acquire or release has no effect and reveals nothing. `hold` and `free`
+ * are internal calls that represent the unconditional effect of a successful acquire or release; they never
+ * appear in a history.
  */
 export const mutex: Model<boolean> = {
   name: 'mutex',
@@ -42,8 +43,8 @@ export const mutex: Model<boolean> = {
 };
 
 /**
- * Where each releases only what it holds, an acquire and its release belong together, and without both of them nothing else is different. undefined
- * where others release it too.
+ * Describes subsets of a history. If each process releases only its own lock, an acquire and its release can
+ * be removed as a pair without affecting anything else. Returns undefined otherwise.
  */
 function apart(history: readonly Operation[]): Apart | undefined {
   const held = new Map<string, Operation>();

@@ -2,7 +2,7 @@ import type { Model } from '../model.ts';
 import type { Value } from '../operation.ts';
 import { valueText } from '../value-text.ts';
 
-/** First in, first out. A dequeue of an empty queue gives null. */
+/** A FIFO queue. A dequeue from an empty queue returns null. */
 export const queue: Model<readonly Value[]> = {
   name: 'queue',
   initial: [],
@@ -18,7 +18,8 @@ export const queue: Model<readonly Value[]> = {
   describe: (items) => (items.length === 0 ? 'empty' : items.map(valueText).join(', ')),
   isKeyed: false,
   reads: () => false,
-  // What is never taken stays in the way of all that came later, so whoever may have taken it belongs to it.
+  // An item that is never dequeued blocks all later ones, so an enqueue depends on every dequeue that may
+  // have removed its item.
   needs: (operation, other) =>
     operation.call === 'enqueue'
       ? other.call === 'dequeue' && (other.result === undefined || other.result === operation.value)
@@ -29,11 +30,11 @@ export const queue: Model<readonly Value[]> = {
 
 interface Bag {
   readonly items: readonly Value[];
-  /** So many may have been taken by those who never said what they got. */
+  /** The number of items that may have been removed by dequeues with an unknown result. */
   readonly lost: number;
 }
 
-/** A queue without an order: any of its items may come next. A dequeue of an empty one gives null. */
+/** A queue that may return its items in any order. A dequeue from an empty queue returns null. */
 export const unorderedQueue: Model<Bag> = {
   name: 'unordered-queue',
   initial: { items: [], lost: 0 },
@@ -43,7 +44,7 @@ export const unorderedQueue: Model<Bag> = {
       return { items: result === false ? items : [...items, value ?? null].sort(byText), lost };
     if (call !== 'dequeue') return undefined;
     if (result === undefined) return { items, lost: lost + 1 };
-    // Empty: what was left, they had taken.
+    // The queue can be empty only if the dequeues with unknown results removed the remaining items.
     if (result === null) return items.length <= lost ? { items: [], lost: lost - items.length } : undefined;
     const at = items.indexOf(result);
     return at === -1 ? undefined : { items: items.toSpliced(at, 1), lost };

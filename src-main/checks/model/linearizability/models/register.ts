@@ -1,4 +1,4 @@
-/** Registers: what was written last is read. */
+/** Register models, in which a read returns the last value written. */
 import type { Exchange, Model } from '../model.ts';
 import type { Operation, Value } from '../operation.ts';
 import { valueText } from '../value-text.ts';
@@ -34,12 +34,13 @@ function exchange({
       return { leaves: null };
     default:
       if (result === false) return { findsNot: expected };
-      // Whether it returned without a word, or never, makes a difference.
+      // A cas that returned with an unknown result differs from one that never returned, and needs the
+      // general search.
       return result === true || completed === null ? { finds: expected, leaves: value } : undefined;
   }
 }
 
-/** One without a known result may have succeeded only where it compared equal. */
+/** Applies a compare-and-set. If its result is unknown, it succeeds exactly when the comparison matches. */
 function compareAndSet(
   state: Value,
   expected: Value,
@@ -51,7 +52,10 @@ function compareAndSet(
   return isEqual ? value : state;
 }
 
-/** What is read or compared equal was put there by somebody; what compared unequal, by somebody who put anything else there. */
+/**
+ * A read or a successful cas depends on the writers of the value that it saw. A failed cas depends on the
+ * writers of any other value.
+ */
 function needs({ call, expected, result, completed }: Operation, other: Operation): boolean {
   if (
     other.invoked > (completed ?? Infinity) ||
@@ -100,9 +104,9 @@ function modelOf(
   };
 }
 
-/** Starts as nil. */
+/** A read/write register that starts as nil. */
 export const register = modelOf('register', ['read', 'write'], false);
-/** A compare-and-set that compares unequal fails and changes nothing. */
+/** A register with compare-and-set, which fails and changes nothing if the comparison does not match. */
 export const casRegister = modelOf('cas-register', ['read', 'write', 'cas'], false);
-/** A register a key. */
+/** A store with one register per key. */
 export const keyValue = modelOf('kv', ['read', 'write', 'cas', 'delete'], true);

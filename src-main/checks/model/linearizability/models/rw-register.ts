@@ -2,12 +2,12 @@ import type { Model } from '../model.ts';
 import type { Operation, Step, Value } from '../operation.ts';
 import { valueText } from '../value-text.ts';
 
-/** Registers that transactions join are named up to so many. */
+/** The maximum number of registers to list in the name of a group. */
 const NAMED_MAX = 4;
 
 type Registers = ReadonlyMap<string, Value>;
 
-/** Transactions that read and write registers, each at one moment; every register begins as nil. */
+/** Atomic transactions that read and write registers. Every register starts as nil. */
 export const rwRegister: Model<Registers> = startingWith(null);
 
 function startingWith(initial: Value): Model<Registers> {
@@ -55,8 +55,8 @@ function leaves(write: Step, read: Step): boolean {
 }
 
 /**
- * Takes transactions apart into operations on each register: if there is an order of the transactions, there is one of these, and of one register
- * it is soon found that there is none.
+ * Splits transactions into operations on single registers. If the transactions are linearizable, so are these
+ * operations, and a violation on one register is quick to find.
  */
 export function registerByRegister(transactions: readonly Operation[]): readonly Operation[] {
   return transactions.flatMap((transaction) => {
@@ -65,7 +65,10 @@ export function registerByRegister(transactions: readonly Operation[]): readonly
   });
 }
 
-/** undefined for what says nothing of the register. */
+/**
+ * Returns the transaction's operation on one register, or undefined if it reveals nothing about that
+ * register.
+ */
 function onRegister(transaction: Operation, key: string): Operation | undefined {
   const { steps = [], ...rest } = transaction;
   const own = steps.filter((step) => step.key === key);
@@ -82,8 +85,8 @@ function onRegister(transaction: Operation, key: string): Operation | undefined 
 }
 
 /**
- * Transactions with a key each, the same for those that a chain of common registers joins: others do not touch each other. Writes of which nobody
- * knows whether they happened are left out where nobody read them.
+ * Assigns the same key to transactions that are connected through shared registers. Different groups are
+ * independent. Writes with an unknown outcome are dropped if no transaction read them.
  */
 export function joined(transactions: readonly Operation[]): readonly Operation[] {
   const read = new Set(

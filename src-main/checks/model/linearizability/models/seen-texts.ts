@@ -1,7 +1,10 @@
 import type { Model } from '../model.ts';
 import type { Operation } from '../operation.ts';
 
-/** The beginning of a text that somebody read, as the first of those texts that begin so, and its length; length -1: nobody read anything like it. */
+/**
+ * A prefix of a string that was read: the index of the first such string, and the prefix length. The length
+ * is -1 if no read had this prefix.
+ */
 interface Beginning {
   readonly of: number;
   readonly length: number;
@@ -10,8 +13,9 @@ interface Beginning {
 const UNSEEN: Beginning = { of: -1, length: -1 };
 
 /**
- * A text as the readers of one history saw it. Texts grow with every operation, and there are as many as orders; what nobody read need not be
- * kept, nor told apart.
+ * Returns a model whose states are prefixes of the strings that the history's reads returned. Strings grow
+ * with every append and differ for every order, so merging all unobserved strings into one state keeps the
+ * search small.
  */
 export function seenTexts(whole: Model<string>, history: readonly Operation[]): Model {
   const texts = readIn(history);
@@ -35,7 +39,7 @@ export function seenTexts(whole: Model<string>, history: readonly Operation[]): 
   return model as Model;
 }
 
-/** Each once, sorted. */
+/** Returns the distinct strings that were read, sorted. */
 function readIn(history: readonly Operation[]): readonly string[] {
   const texts = history.flatMap(({ call, result }) =>
     call === 'read' && result !== undefined ? [String(result ?? '')] : [],
@@ -52,7 +56,7 @@ function appended(texts: readonly string[], state: Beginning, text: string): Beg
     : beginningIn(texts, first.slice(0, length) + text);
 }
 
-/** By bisection. */
+/** Finds by binary search the first string that starts with `text`. */
 function beginningIn(texts: readonly string[], text: string): Beginning {
   let from = 0;
   let to = texts.length;

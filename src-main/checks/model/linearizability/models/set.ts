@@ -3,7 +3,7 @@ import type { Operation, Value } from '../operation.ts';
 import { orderByPrecedence, Precedence } from '../precedence.ts';
 import { listText } from '../value-text.ts';
 
-/** A set that only grows; begins empty. */
+/** A grow-only set that starts empty. */
 export const set: Model<readonly Value[]> = {
   name: 'set',
   initial: [],
@@ -27,7 +27,10 @@ export const set: Model<readonly Value[]> = {
   apart,
 };
 
-/** Smaller reads of a set that only grows are earlier ones, and an element came between the last read without it and the first with it. */
+/**
+ * Builds the precedence constraints. In a grow-only set, smaller reads are earlier, and each element was
+ * added between the last read without it and the first read with it.
+ */
 function precedenceOf(operations: readonly Operation[]): Precedence {
   const precedence = new Precedence(operations.length);
   const reads = operations.flatMap(({ call, completed, elements }, at) =>
@@ -35,7 +38,7 @@ function precedenceOf(operations: readonly Operation[]): Precedence {
       ? [{ at, elements: new Set(elements) }]
       : [],
   );
-  // No set holds an element twice.
+  // A set cannot contain an element twice.
   for (const { at, elements } of reads)
     if (elements.size < (operations[at]?.elements?.length ?? 0)) precedence.never(at);
   const added = new Map<Value, number[]>();
@@ -55,7 +58,8 @@ function precedenceOf(operations: readonly Operation[]): Precedence {
     for (const { at, elements } of alike) {
       precedence.before(opens, at);
       precedence.before(at, closes);
-      // Reads of one size that gave other elements, and a smaller one that gave more, fit into no order.
+      // No order is possible if reads of equal size differ, or if a smaller read has an element that this one
+      // lacks.
       if ([...known].some((element) => !elements.has(element))) precedence.never(at);
     }
     for (const element of alike[0]?.elements ?? []) {
@@ -88,7 +92,10 @@ function bySize(reads: readonly Read[]): readonly (readonly Read[])[] {
   return [...groups].sort(([a], [b]) => a - b).map(([, group]) => group);
 }
 
-/** Without those who added the rest, a read gives the elements that are left, and those that nobody ever added. */
+/**
+ * Describes subsets of a history. Without the omitted adds, a read returns the remaining elements plus any
+ * that were never added.
+ */
 function apart(history: readonly Operation[]): Apart {
   const addedIn = (operations: readonly Operation[]): Set<Value> =>
     new Set(operations.flatMap(({ call, value = null }) => (call === 'add' ? [value] : [])));
