@@ -31,7 +31,7 @@ export function operationText(operation: Operation): string {
     case 'dequeue':
       return `${call} ${given}`;
     case 'cas':
-      return `cas ${valueText(expected ?? null)} to ${valueText(value ?? null)}${result === false ? ', unequal' : ''}`;
+      return `cas ${valueText(expected ?? null)} to ${valueText(value ?? null)}${result === false ? ', mismatch' : ''}`;
     case 'hold':
       return 'acquire';
     case 'free':

@@ -58,7 +58,7 @@ export interface HistoryLimits {
 
 /** The number of earlier writes to keep. A stale read is usually only a few writes behind. */
 const FORMER_MAX = 4;
-const UNEXPLAINED = 'the applied order does not explain what was seen, and another may';
+const UNEXPLAINED = 'the applied order does not explain the results, but another order might';
 
 export class WindowedHistory {
   /** The number of operations checked. */
@@ -156,7 +156,7 @@ export class WindowedHistory {
     if (key.open.length <= this.#limits.openMax) return;
     key.open.shift();
     key.hasForgotten = true;
-    this.#lose(key, `nobody knows whether more than ${this.#limits.openMax} writes took effect`);
+    this.#lose(key, `more than ${this.#limits.openMax} writes have an unknown outcome`);
   }
 
   /** Ends the window with `last`, an operation that overlapped no other. */
@@ -189,12 +189,12 @@ export class WindowedHistory {
     this.#restart(key, later);
     if (later.length <= this.#limits.callsMax) return;
     this.#restart(key, []);
-    this.#lose(key, 'too many operations overlap with one that is still under way');
+    this.#lose(key, 'too many operations overlap with one that is still in flight');
   }
 
   /** Suspends checking of the key until an operation overlaps no other. */
   #lose(key: Key, reason: string): void {
-    this.doubt ??= `of ${key.name} not everything could be judged: ${reason}`;
+    this.doubt ??= `key ${key.name} could not be fully checked: ${reason}`;
     key.isLost = true;
   }
 
@@ -223,7 +223,7 @@ export class WindowedHistory {
     }
     const { verdict, flaw } = searchWindow(window, this.#limits.budget());
     if (verdict === 'unknown')
-      this.#lose(key, `${calls.length} operations have more orders than could be tried`);
+      this.#lose(key, `the search for an order of ${calls.length} operations exceeded its limits`);
     if (flaw === undefined) return 'unclear';
     this.violations++;
     this.#found(flaw);

@@ -44,7 +44,7 @@ function breaksRealTime(order: readonly Placed[]): WitnessReport['flaw'] {
       if (operation === undefined || latest === undefined) continue;
       if (operation.completed !== null && operation.completed < latest.invoked)
         return {
-          text: `${latest.id} stands before ${operation.id}, which had returned before it was called`,
+          text: `${latest.id} is ordered before ${operation.id}, but was called after ${operation.id} had returned`,
           operations: [latest.id, operation.id],
         };
     }
@@ -64,9 +64,9 @@ function breaksModel<State>(model: Model<State>, order: readonly Placed[]): Witn
     const before = states.get(key) ?? { state: model.initial, by: undefined };
     const state = model.step(before.state, operation);
     if (state === undefined) {
-      const where = `at ${Math.floor(at)}, where ${key ?? 'it'} holds ${model.describe(before.state)}`;
+      const where = `at index ${Math.floor(at)}, where ${key ?? 'the object'} holds ${model.describe(before.state)}`;
       const operations = before.by === undefined ? [operation.id] : [before.by, operation.id];
-      return { text: `${operation.id} cannot have given its result ${where}`, operations };
+      return { text: `${operation.id} cannot have returned its result ${where}`, operations };
     }
     states.set(key, { state, by: model.reads(operation) ? before.by : operation.id });
   }

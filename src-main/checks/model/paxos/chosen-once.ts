@@ -31,18 +31,12 @@ export class ChosenOnce implements Rule {
     const first = this.follows[0].choiceOf(slot);
     if (first !== undefined && first.term !== term) {
       const { named } = this.#watch.words;
-      const sentence = `in slot ${slot} the value of ${named(first.term)} was chosen in ${named(first.ballot)}, and that of ${named(term)} in ${named(ballot)}`;
+      const sentence = `Two values were chosen for slot ${slot}: the value from ${named(first.term)} in ${named(first.ballot)}, and the value from ${named(term)} in ${named(ballot)}`;
       this.#watch.findings.report(this.id, sentence, at, [first.at]);
     }
     if (this.#watch.created.entryAt(slot, term) !== undefined) return;
     if (this.#watch.hasGaps)
-      this.#watch.unsure(this.id, `who proposed the value of slot ${slot} is not known`);
-    else
-      this.#watch.findings.report(
-        this.id,
-        `nobody ever proposed the value that was chosen in slot ${slot}`,
-        at,
-        [],
-      );
+      this.#watch.unsure(this.id, `the proposer of the value in slot ${slot} is unknown`);
+    else this.#watch.findings.report(this.id, `The value chosen for slot ${slot} was never proposed`, at, []);
   }
 }

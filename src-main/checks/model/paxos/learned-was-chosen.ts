@@ -58,16 +58,16 @@ export class LearnedWasChosen implements Rule {
     const choice = acceptors.choiceOf(slot);
     if (choice?.term === term) return;
     if (this.#watch.hasGaps) {
-      this.#watch.unsure(this.id, `who accepted slot ${slot} is not known`);
+      this.#watch.unsure(this.id, `it is unknown which nodes accepted slot ${slot}`);
       return;
     }
     const { named } = this.#watch.words;
     const instead =
       choice === undefined
-        ? 'which no quorum had accepted'
-        : `where that of ${named(choice.term)} was chosen`;
-    const taken = term === NO_ENTRY ? 'nothing' : `the value of ${named(term)}`;
-    const sentence = `${at.source} took ${taken} for chosen in slot ${slot}, ${instead}`;
+        ? 'no quorum had accepted a value for that slot'
+        : `the value from ${named(choice.term)} had been chosen`;
+    const taken = term === NO_ENTRY ? 'no value' : `the value from ${named(term)}`;
+    const sentence = `${at.source} marked slot ${slot} as chosen with ${taken}, but ${instead}`;
     this.#watch.findings.report(this.id, sentence, at, [choice?.at]);
   }
 }

@@ -52,7 +52,7 @@ export class OneValueABallot implements Rule {
     before.content ??= content;
     if (isSame) return;
     const { words } = this.#watch;
-    const sentence = `slot ${slot} was proposed ${proposedText(before, words)} and ${proposedText(proposed, words)} in the same ${words.named(ballot)}`;
+    const sentence = `Two values were proposed for slot ${slot} in ${words.named(ballot)}: ${proposedText(before, words)} and ${proposedText(proposed, words)}`;
     this.#watch.findings.report(this.id, sentence, by, [before.by]);
   }
 }
@@ -62,6 +62,6 @@ function isSameContent(one: CreatedEntry | undefined, other: CreatedEntry | unde
 }
 
 function proposedText({ term, content }: Proposed, { named }: ProtocolWords): string {
-  if (content === undefined) return `the value of ${named(term)}`;
+  if (content === undefined) return `the value from ${named(term)}`;
   return content.id === undefined ? 'a no-op' : `operation ${content.id}`;
 }

@@ -62,7 +62,7 @@ export class PromisesKept implements Rule {
         const bound = promised.get(this.#slotOf({ from: slot }));
         if (bound === undefined || ballot >= bound.ballot) continue;
         const { named } = this.#watch.words;
-        const sentence = `${at.source} accepted slot ${slot} in ${named(ballot)} after its ${bound.type} of ${named(bound.ballot)}`;
+        const sentence = `${at.source} accepted a value for slot ${slot} in ${named(ballot)} after it had sent ${bound.type} for the higher ${named(bound.ballot)}`;
         this.#watch.findings.report(this.id, sentence, at, [bound.by]);
       }
     },

@@ -49,19 +49,19 @@ export class SafeValue implements Rule {
     const quorum = acceptors.quorums.get(ballot);
     const needed = acceptors.needed?.prepare;
     if (quorum === undefined || needed === undefined || this.#watch.hasGaps) {
-      this.#watch.unsure(this.id, `whose promises ${named(ballot)} had is not known`);
+      this.#watch.unsure(this.id, `it is unknown which nodes promised ${named(ballot)}`);
       return;
     }
     this.checked++;
     if (quorum.size < needed) {
-      const sentence = `${at.source} proposed in ${named(ballot)} with the promises of ${[...quorum].sort().join(' ')} alone, where ${needed} are needed`;
+      const sentence = `${at.source} proposed in ${named(ballot)} with promises from only ${[...quorum].sort().join(', ')}, but a quorum is ${needed} nodes`;
       this.#watch.findings.report(this.id, sentence, at, []);
       return;
     }
     for (let slot = first; slot <= last; slot++) {
       const bound = highestBelow(acceptors.votesFor(slot), ballot, quorum);
       if (bound === undefined || bound.term === term) continue;
-      const sentence = `${at.source} proposed the value of ${named(term)} for slot ${slot} in ${named(ballot)}, though ${bound.node}, which had promised it, had accepted that of ${named(bound.term)} in ${named(bound.ballot)}`;
+      const sentence = `${at.source} proposed the value from ${named(term)} for slot ${slot} in ${named(ballot)}, but ${bound.node}, a member of its quorum, had accepted the value from ${named(bound.term)} in ${named(bound.ballot)}`;
       this.#watch.findings.report(this.id, sentence, at, [bound.at]);
     }
   }

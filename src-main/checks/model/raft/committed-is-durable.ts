@@ -53,7 +53,7 @@ export class CommittedIsDurable implements Rule {
     if (node.role !== 'leader' || !isKnown(this.#watch, this.id, node)) return;
     const { id: leader, term: leaderTerm, configuration } = node;
     if (configuration === undefined || configuration.voters.length === 0) {
-      this.#watch.unsure(this.id, `the configuration in force at ${leader} is not known`);
+      this.#watch.unsure(this.id, `the active configuration of ${leader} is unknown`);
       return;
     }
     const term = Math.max(node.log.termAt(event.to), UNKNOWN_TERM);
@@ -73,7 +73,7 @@ export class CommittedIsDurable implements Rule {
       else if (!node.isDiskTold) unknown = voter;
       if (synced === needed) return;
     }
-    if (unknown !== undefined) this.#watch.unsure(this.id, `what ${unknown} has on its disk is not known`);
+    if (unknown !== undefined) this.#watch.unsure(this.id, `the contents of ${unknown}’s disk are unknown`);
     else this.#report(commit, half, synced);
   }
 
@@ -81,8 +81,10 @@ export class CommittedIsDurable implements Rule {
     const { leader, leaderTerm, index, term, configuration, at } = commit;
     const voters = configuration[half];
     const joint = configuration.outgoing.length > 0;
-    const of = joint ? `voters of the ${half === 'outgoing' ? 'outgoing' : 'incoming'} half` : 'voters';
-    const sentence = `${leader}, the leader of term ${leaderTerm}, committed entry ${index} of term ${term}, which ${synced} of the ${voters.length} ${of} had synced, and ${majorityOf(voters.length)} make a quorum`;
+    const of = joint
+      ? `voters in the ${half === 'outgoing' ? 'outgoing' : 'incoming'} configuration`
+      : 'voters';
+    const sentence = `${leader}, the leader of term ${leaderTerm}, committed entry ${index} of term ${term} when only ${synced} of the ${voters.length} ${of} had synced it to disk; a quorum is ${majorityOf(voters.length)}`;
     const without = voters.map((voter) => {
       const node = this.#watch.cluster.find(voter);
       return node === undefined || hasSynced(node, commit) ? undefined : node.syncedBy;

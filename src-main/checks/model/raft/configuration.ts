@@ -47,12 +47,15 @@ export class ConfigurationRule implements Rule {
     if (commit > 0 && committed <= 0) {
       this.#watch.unsure(
         this.id,
-        `the term of entry ${commit}, the last one ${id} had committed, is not known`,
+        `the term of entry ${commit}, the last entry that ${id} had committed, is unknown`,
       );
       return;
     }
-    const has = commit === 0 ? 'no entry' : `no entry after ${commit} of term ${committed}`;
-    const sentence = `${id}, the leader of term ${term}, proposed the configuration of entry ${index} when it had committed ${has}, and so none of its own term`;
+    const has =
+      commit === 0
+        ? 'it had committed no entries'
+        : `its last committed entry was ${commit}, from term ${committed}`;
+    const sentence = `${id}, the leader of term ${term}, proposed a configuration change in entry ${index} before committing an entry of its own term: ${has}`;
     this.#watch.findings.report(this.id, sentence, at, [roleSince]);
   }
 
@@ -63,7 +66,7 @@ export class ConfigurationRule implements Rule {
       const other = configurations[last];
       if (other === undefined || other.index >= index || other.index <= leader.commit) continue;
       if (leader.log.termAt(other.index) !== other.term) continue;
-      const sentence = `${leader.id}, the leader of term ${leader.term}, proposed the configuration of entry ${index} when that of entry ${other.index} was not committed yet, but only entry ${leader.commit}`;
+      const sentence = `${leader.id}, the leader of term ${leader.term}, proposed a configuration change in entry ${index} while the change in entry ${other.index} was still uncommitted: its commit index was ${leader.commit}`;
       this.#watch.findings.report(this.id, sentence, at, [other.by]);
       return;
     }
@@ -77,7 +80,7 @@ export class ConfigurationRule implements Rule {
     if (leader.log.termAt(event.index) !== leader.term) return;
     this.checked++;
     if (succeeds(before, event.configuration)) return;
-    const sentence = `${leader.id}, the leader of term ${leader.term}, went from the voters ${describe(before)} to ${describe(event.configuration)} at entry ${event.index}, and quorums of the two need not overlap`;
+    const sentence = `${leader.id}, the leader of term ${leader.term}, changed the voters from ${describe(before)} to ${describe(event.configuration)} in entry ${event.index}, so the old and new quorums are not guaranteed to overlap`;
     this.#watch.findings.report(this.id, sentence, at, [leader.formerConfigurationSince]);
   }
 }

@@ -19,17 +19,22 @@ export class LeaderAppendOnly implements Rule {
       this.checked++;
       if (leader.overwritten === 0) return;
       const { first } = event;
-      this.#report(leader, at, `overwrote entries ${first} to ${first + leader.overwritten - 1}`);
+      this.#report(
+        leader,
+        at,
+        `overwrote entries ${first} to ${first + leader.overwritten - 1} in its own log`,
+      );
     },
     truncate: (event, at) => {
       const leader = this.#leader(at);
-      if (leader !== undefined) this.#report(leader, at, `removed entries ${event.first} to ${event.last}`);
+      if (leader !== undefined)
+        this.#report(leader, at, `removed entries ${event.first} to ${event.last} from its own log`);
     },
     snapshot: (event, at) => {
       if (event.stage !== 'installed') return;
       const leader = this.#leader(at);
       if (leader !== undefined)
-        this.#report(leader, at, `replaced its log by a snapshot of entry ${event.index}`);
+        this.#report(leader, at, `replaced its log with a snapshot at entry ${event.index}`);
     },
   };
 

@@ -20,7 +20,7 @@ export const listAppend: Model<Lists> = {
   describe: (lists) =>
     lists.size === 0
       ? 'nothing'
-      : [...lists].map(([key, list]) => `${listText(list)} under ${key}`).join(' and '),
+      : [...lists].map(([key, list]) => `${listText(list)} at key ${key}`).join(' and '),
   isKeyed: false,
   reads: ({ steps = [] }) => steps.every(({ call }) => call === 'read'),
   needs: ({ steps = [] }, other) =>

@@ -33,7 +33,7 @@ function startingWith(initial: Value): Model<Registers> {
     describe: (registers) =>
       registers.size === 0
         ? valueText(initial)
-        : [...registers].map(([key, value]) => `${valueText(value)} under ${key}`).join(' and '),
+        : [...registers].map(([key, value]) => `${valueText(value)} at key ${key}`).join(' and '),
     startingWith: (value) => startingWith(value) as Model,
     isKeyed: false,
     reads: ({ steps = [] }) => steps.every(({ call }) => call === 'read'),
