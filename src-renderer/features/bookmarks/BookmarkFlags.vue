@@ -11,7 +11,7 @@ const props = defineProps<{
    * Returns the visible range. It is a getter so that a view that moves every frame does not re-render this
    * component unless there are bookmarks.
    */
-  stretch: () => Viewport;
+  range: () => Viewport;
   /** The left offset, width and top offset of the drawn range, in CSS pixels. */
   leftPx: number;
   widthPx: number;
@@ -21,7 +21,7 @@ const props = defineProps<{
 const bookmarks = useBookmarksStore();
 const flags = computed(() => {
   if (bookmarks.bookmarks.length === 0) return [];
-  const { fromNs, toNs } = props.stretch();
+  const { fromNs, toNs } = props.range();
   const span = Math.max(toNs - fromNs, 1);
   return bookmarks.bookmarks
     .filter(({ atNs }) => atNs >= fromNs && atNs <= toNs)
