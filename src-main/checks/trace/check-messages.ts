@@ -1,4 +1,4 @@
-/** What the lab and a process that checks a trace say to each other. */
+/** The messages between the lab and the process that checks a trace. */
 import type { Interpretation } from '../histories/interpret.ts';
 import type { JudgeLimits } from '../judge/judge.ts';
 import type { CheckProgress, TraceCheck } from '../model/verdict.ts';

@@ -1,4 +1,4 @@
-/** Everything that can be said of a trace: its invariants, and whether its clients' history is linearizable. */
+/** Checks a trace: the protocol's invariants and the linearizability of the client history. */
 import { createChecks } from '../model/checks.ts';
 import { Unfit, type HistoryCall } from '../histories/history-call.ts';
 import type { Interpretation } from '../histories/interpret.ts';
@@ -33,12 +33,12 @@ import { toldLive } from './told-live.ts';
 export type { TraceCheck } from '../model/verdict.ts';
 
 export interface CheckOptions {
-  /** The trace was recorded elsewhere, and nothing in it is believed. */
+  /** True for an external trace, whose contents are not trusted. */
   readonly foreign?: boolean;
   readonly limits?: JudgeLimits;
-  /** How a history from elsewhere is to be judged; runs of this lab have a store of their own. */
+  /** The model options for an imported history. The lab's own runs always use the `kv` model. */
   readonly asked?: Interpretation;
-  /** Hears a few times a second how far it is. */
+  /** Receives progress a few times per second. */
   readonly tell?: (progress: CheckProgress) => void;
 }
 
@@ -48,7 +48,7 @@ interface Read {
   readonly rules: readonly RuleVerdict[];
   readonly events: number;
   readonly untilNs: Nanoseconds;
-  /** What they did, or what was said of it while the run went on. */
+  /** The client operations, or a verdict on them if they cannot be checked from the trace. */
   readonly clients: TraceOperations | LinearizabilityVerdict | readonly HistoryCall[];
   readonly staleness: Staleness | null;
   readonly isToldLive: boolean;
@@ -57,7 +57,11 @@ interface Read {
 const EVENTS_BETWEEN_LOOKS = 4_096;
 const TELL_MS = 200;
 
-/** Checks a trace; one that is still being recorded, as far as it is there now. @throws TraceRefused for a file that is no trace */
+/**
+ * Checks a trace. A trace that is still being recorded is checked up to its current end.
+ *
+ * @throws TraceRefused if the file is not a trace.
+ */
 export async function checkTrace(
   file: string,
   { foreign = false, limits = JUDGE_LIMITS, asked = {}, tell = () => undefined }: CheckOptions = {},
@@ -79,7 +83,10 @@ export async function checkTrace(
   };
 }
 
-/** At one moment of the recording; what takes long afterwards needs the file no more, so that its recorder can close it. */
+/**
+ * Reads everything in one transaction. The slow search that follows does not need the file, so the recorder
+ * can close it.
+ */
 function readTrace(file: string, foreign: boolean, tell: (progress: CheckProgress) => void): Read {
   const trace = new TraceConnection(file, { foreign });
   const { database, protocol, coverage } = trace;
@@ -110,7 +117,10 @@ function readTrace(file: string, foreign: boolean, tell: (progress: CheckProgres
   }
 }
 
-/** The rules are judged all the same where nothing can be said of the clients. */
+/**
+ * Reads the client operations. If they are unavailable, returns an unknown verdict so that the rules are
+ * still checked.
+ */
 function clientsOf(database: SqliteDatabase): Read['clients'] {
   try {
     return historyCallsOf(database) ?? operationsOf(database);
@@ -142,7 +152,7 @@ function invariantsOf(
     toldMs = performance.now();
     tell({ phase: 'rules', share: Math.min(1, event.atNs / Math.max(untilNs, 1)) });
   }
-  // What happened last may be of a kind that no rule looks at.
+  // The last event of the run may be of a kind that no rule inspects.
   checks.finish(database.prepare('SELECT max(at_ns) FROM event').pluck().get() as number);
   const rules = checks.reports.map(({ rule, verdict, checked, violations, reason }) => ({
     id: rule,
@@ -168,7 +178,10 @@ function evidenceIn({ id, event, text }: EventDetail): Evidence {
   return { id, atNs: event.atNs, text };
 }
 
-/** The calls and returns of the operations that contradict each other, up to the return that no order survives. */
+/**
+ * Returns the invocations and returns of the contradicting operations, up to the return that rules out every
+ * order.
+ */
 function callsIn(file: string, foreign: boolean, { contradiction, failsAt }: Explanation): Evidence[] {
   const trace = new TraceConnection(file, { foreign });
   try {

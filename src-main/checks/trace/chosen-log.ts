@@ -1,7 +1,8 @@
 /**
- * The entries that a run of Paxos chose, one after another as often as they are wanted. Whatever is proposed for a slot above the ballot in
- * which a value was chosen is that value (Paxos Made Simple §2.2), so the one held from the highest ballot is it. Who proposed it first recorded
- * its text, and slot and ballot name it.
+ * Reconstructs the entries that a Paxos run chose, as a sequence that can be iterated repeatedly. Once a
+ * value is chosen, every higher ballot proposes the same value (Paxos Made Simple §2.2), so the value
+ * accepted in the highest ballot is the chosen one. Its first proposer recorded its contents, which are
+ * identified by slot and ballot.
  */
 import { EMPTY_LOG_HASH } from '../../consensus/chain-hash.ts';
 import type { LogIndex, Term } from '../../consensus/replica.ts';
@@ -11,19 +12,29 @@ import { grow, type Creation, type KnownEntry } from '../../trace/entry-tree.ts'
 type Run = [first: LogIndex, last: LogIndex, term: Term, ballot: Term];
 
 export class ChosenLog {
-  /** By slot: the highest ballot in which anybody held something there, and the ballot that names what it was. */
+  /**
+   * For each slot, the highest ballot in which any node accepted a value. `#terms` has the ballot that
+   * identifies that value.
+   */
   readonly #ballots: Term[] = [];
   readonly #terms: Term[] = [];
-  /** By slot: rows of the events that tell the text of what was proposed there, each with the ballot of the proposal. */
+  /**
+   * For each slot, the rows of the events that contain the proposed values, each with the ballot of the
+   * proposal.
+   */
   readonly #created: (readonly (readonly [term: Term, row: number])[] | undefined)[] = [];
   readonly #body: SqliteStatement;
-  /** 0 where nothing is known to be chosen; before the first slot of whose value the trace tells nothing. */
+  /**
+   * The last chosen slot before the first one whose value is not in the trace. 0 if nothing is known to be
+   * chosen.
+   */
   readonly lastIndex: LogIndex;
 
   constructor(trace: SqliteDatabase) {
     this.#body = trace.prepare('SELECT body FROM event WHERE rowid = ?').pluck();
     const columns = ['first', 'last', 'term'].map((name) => `CAST(body ->> '$.${name}' AS INTEGER)`);
-    // In which ballot an inherited value was accepted is not said: not below that of its proposal, and below all of this run.
+    // The accepting ballot of an inherited value is not recorded. It is at least the proposal's ballot and
+    // lower than every ballot of this run.
     columns.push(`CAST(coalesce(body ->> '$.ballot', body ->> '$.term') AS INTEGER)`);
     const runs = trace.prepare(
       `SELECT ${columns.join(', ')} FROM event
@@ -45,7 +56,7 @@ export class ChosenLog {
     this.lastIndex = last;
   }
 
-  /** From the first to the last; nothing else may be asked of the database that writes. */
+  /** Yields the entries in order. Do not write to the database during the iteration. */
   *entries(): Generator<KnownEntry> {
     let hash = EMPTY_LOG_HASH;
     let read = -1;

@@ -1,13 +1,13 @@
 /**
- * The entries that a run committed, one after another as often as they are wanted: of a long run they would not fit into memory, so only
- * their hashes do, and where in the trace each stands.
+ * Reconstructs the entries that a run committed, as a sequence that can be iterated repeatedly. The entries
+ * of a long run do not fit in memory, so only their hashes and their locations in the trace are kept.
  */
 import { EMPTY_LOG_HASH } from '../../consensus/chain-hash.ts';
 import type { ChainHash, LogIndex } from '../../consensus/replica.ts';
 import type { SqliteDatabase, SqliteStatement } from '../../trace/sqlite.ts';
 import { grow, type Creation, type KnownEntry } from '../../trace/entry-tree.ts';
 
-/** Entry of a creation, by the creation's number. */
+/** An entry's chain hash and the number of the batch that created it. */
 interface Place {
   readonly hash: ChainHash;
   readonly creation: number;
@@ -16,21 +16,30 @@ interface Place {
 const NOTHING_BEFORE: Place = { hash: EMPTY_LOG_HASH, creation: -1 };
 
 export class CommittedLog {
-  /** By index, as somebody created it first; two leaders that append at the same place make a fork. */
+  /**
+   * The hash of the first entry created at each index. Entries that other leaders created at the same index
+   * are in `#forks`.
+   */
   readonly #hashes: ChainHash[] = [];
   readonly #creations: number[] = [];
   readonly #forks = new Map<LogIndex, Place[]>();
-  /** By their number: row of the event, index of the first entry, and the creation that holds the entry before. */
+  /**
+   * Indexed by batch number: the event's row, the index of the first entry, and the batch that holds the
+   * preceding entry.
+   */
   readonly #rows: number[] = [];
   readonly #firsts: LogIndex[] = [];
   readonly #befores: number[] = [];
   readonly #body: SqliteStatement;
-  /** Numbers of those that are committed. */
+  /** The numbers of the committed batches. */
   readonly #committed: readonly number[];
-  /** 0 where nothing is known to be committed. */
+  /** The last committed index, or 0 if nothing is known to be committed. */
   readonly lastIndex: LogIndex;
 
-  /** Reads what every leader created, and what a forked run began with. What follows nothing known, because of a gap, is left out. */
+  /**
+   * Reads the entries that leaders created and those that a forked run inherited. Entries whose predecessor
+   * is missing because of a gap are ignored.
+   */
   constructor(trace: SqliteDatabase) {
     this.#body = trace.prepare('SELECT body FROM event WHERE rowid = ?').pluck();
     const creations = trace.prepare(
@@ -44,7 +53,7 @@ export class CommittedLog {
     this.#committed = this.#branchTo(tip.creation);
   }
 
-  /** From the first to the last; nothing else may be asked of the database that writes. */
+  /** Yields the entries in order. Do not write to the database during the iteration. */
   *entries(): Generator<KnownEntry> {
     let hash = EMPTY_LOG_HASH;
     for (const [at, creation] of this.#committed.entries()) {
@@ -90,7 +99,7 @@ export class CommittedLog {
     return [{ hash, creation }, ...(this.#forks.get(index) ?? [])];
   }
 
-  /** The highest commit whose entry is known. */
+  /** Finds the highest commit whose entry is known. */
   #highest(trace: SqliteDatabase): { index: LogIndex; creation: number } {
     const commits = trace
       .prepare(

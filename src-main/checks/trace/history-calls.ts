@@ -1,4 +1,4 @@
-/** The calls of a trace that was made of somebody else's history, as that history wrote them. */
+/** Reads the original calls from a trace that was imported from an external history. */
 import { readEdn } from '../../trace/exchange/edn.ts';
 import type { Edn } from '../../trace/exchange/edn.ts';
 import type { TraceEvent } from '../../trace/model/events.ts';
@@ -11,7 +11,7 @@ import { coverageOf } from '../../trace/coverage-rows.ts';
 type Invoke = Extract<TraceEvent, { kind: 'invoke' }>;
 type Complete = Extract<TraceEvent, { kind: 'complete' }>;
 
-/** Earlier versions made of these calls a write, with the name of the call for a key. */
+/** Earlier versions imported these calls as writes, using the call's name as the key. */
 const OTHERS = [
   'txn',
   'add',
@@ -26,13 +26,15 @@ const OTHERS = [
   'recv',
 ];
 
-/** The trace does not hold what it takes to judge its clients. */
+/** Thrown when a trace lacks the data needed to check its client history. */
 export class CallsNotKept extends Error {}
 
 /**
- * undefined for a run of ours, and for what an earlier version made of a history of registers.
- * @throws CallsNotKept when an earlier version made the trace
- * @throws Error with a sentence where there is nothing to judge
+ * Returns the calls of an imported history. Returns undefined for the lab's own runs, and for register
+ * histories imported by an earlier version.
+ *
+ * @throws CallsNotKept if an earlier version imported the trace and discarded the calls.
+ * @throws Error with a message for the user if there is nothing to check.
  */
 export function historyCallsOf(database: SqliteDatabase): readonly HistoryCall[] | undefined {
   if (!isClientHistory(coverageOf(database))) return undefined;
@@ -88,7 +90,7 @@ function callOf(invoke: Invoke, end: Complete | undefined): HistoryCall {
   };
 }
 
-/** A trace from elsewhere may hold anything. */
+/** Parses an EDN value, or returns null if it is invalid. An external trace can contain anything. */
 function valueIn(text: string | undefined): Edn {
   try {
     return typeof text === 'string' ? readEdn(text).value : null;

@@ -1,4 +1,4 @@
-/** What the clients of a forked run found there: the state that its nodes began with, as operations that came before all others. */
+/** Represents the initial state of a forked run as operations that precede all client operations. */
 import { committedIn, type Committed } from '../../trace/model/told-command.ts';
 import { decodeCommand, isBadCommand } from '../../consensus/kv/command.ts';
 import type { Entry } from '../../consensus/replica.ts';
@@ -12,7 +12,10 @@ import { hadSessions } from './run-options.ts';
 const PROCESS = 'inherited';
 const BEFORE_ALL = { invoked: -2, completed: -1 };
 
-/** None of a run that was not forked, or only replayed. */
+/**
+ * Returns the operations that produce the inherited state. Empty for a run that was not forked, or was only
+ * replayed.
+ */
 export function inheritedOperations(database: SqliteDatabase): Operation[] {
   const committed = committedBefore(database);
   if (committed === undefined) return [];
@@ -22,7 +25,11 @@ export function inheritedOperations(database: SqliteDatabase): Operation[] {
   return operationsBefore(entries, committed, hadSessions(database));
 }
 
-/** @throws CallsNotKept where it is not known what the clients found */
+/**
+ * Converts inherited entries to operations.
+ *
+ * @throws CallsNotKept if the inherited state is unknown.
+ */
 export function operationsBefore(
   entries: InheritedEntries,
   committed: Committed,
@@ -45,7 +52,7 @@ export function operationsBefore(
   return [...written, ...found.open.flatMap(openWrite)];
 }
 
-/** An entry that was not committed yet: it may be, or never. */
+/** Converts an uncommitted entry to a write that may or may not take effect. */
 function openWrite({ id, data, index, term }: Entry): Operation[] {
   const command = decodeCommand(data);
   if (isBadCommand(command) || command.op === 'get') return [];

@@ -1,4 +1,6 @@
-/** Entry of the process that checks: a trace, with one answer, or a run while it goes on. */
+/**
+ * The entry point of the checker process. It either checks a trace and replies once, or follows a live run.
+ */
 import { forkedByLab } from '../../runtime/forked.ts';
 import { reasonOf } from '../../runtime/reason.ts';
 import { Follower } from '../live/follower.ts';
@@ -20,7 +22,7 @@ function check({ traceFile, ...options }: CheckRequest): void {
   );
 }
 
-/** What is said last ends the process. */
+/** Sends a message to the lab, and exits if it is the final one. */
 function tell(message: FromFollower): void {
   if (message.kind === 'standing') lab.say(message);
   else lab.leave(message, message.kind === 'finished' ? 0 : 1);

@@ -1,4 +1,4 @@
-/** The client operations of a trace, as judges want them. */
+/** Reads the client operations of a trace for the linearizability checker. */
 import type { Operation } from '../model/linearizability/operation.ts';
 import { inheritedOperations } from './inherited-operations.ts';
 import type { Placed } from '../model/linearizability/witness.ts';
@@ -22,9 +22,9 @@ interface Row {
 }
 
 export interface TraceOperations {
-  /** Operations that promise linearizability. */
+  /** The operations that must be linearizable. */
   readonly operations: readonly Operation[];
-  /** Operations among them that stand somewhere in the applied order. */
+  /** The subset that has a position in the applied order. */
   readonly placed: readonly Placed[];
 }
 
@@ -49,7 +49,10 @@ export function operationsOf(database: SqliteDatabase): TraceOperations {
   return { operations, placed };
 }
 
-/** undefined for one that certainly did not happen, and for a read of which nobody knows what it gave, or that may be old. */
+/**
+ * Converts a row to an operation. Returns undefined if it certainly had no effect, is a stale read, or is a
+ * read with an unknown result.
+ */
 function operationOf(row: Row): Operation | undefined {
   const { id, client, op_key, value, expected, invoked_ns, completed_ns, outcome } = row;
   const call = CALLS[row.call ?? ''];
@@ -70,7 +73,10 @@ function operationOf(row: Row): Operation | undefined {
   };
 }
 
-/** A failure that has no entry never reached the state machine. A history from elsewhere knows of no entries, and says it in words. */
+/**
+ * True if a failed cas reached the state machine, which its log index shows. An imported history has no
+ * indexes and uses the error text instead.
+ */
 function comparedUnequal({ log_index, error }: Row): boolean {
   return log_index !== null || error === COMPARED_UNEQUAL;
 }

@@ -5,7 +5,7 @@ import { coverageOf } from '../../trace/coverage-rows.ts';
 import { optionsOf, protocolIn, quorumsOf } from '../../trace/run-row.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 
-/** What the run was set up to promise. */
+/** Reads the settings that determine which guarantees apply to the run. */
 export function factsOf(database: SqliteDatabase): ProtocolFacts {
   return {
     protocol: protocolOf(database),
@@ -15,12 +15,15 @@ export function factsOf(database: SqliteDatabase): ProtocolFacts {
   };
 }
 
-/** Whether the run's state machine had sessions. Where its trace does not say, it had: they are on unless turned off. */
+/**
+ * True if the run used client sessions. They are on by default, so a trace that does not say counts as having
+ * them.
+ */
 export function hadSessions(database: SqliteDatabase): boolean {
   return (optionsOf(database) as { clientSessions?: unknown }).clientSessions !== false;
 }
 
-/** Where a trace comes from elsewhere and names none that the lab runs, what it tells is read as Raft. */
+/** Returns the run's protocol. An external trace with an unknown protocol is treated as Raft. */
 export function protocolOf(database: SqliteDatabase): ProtocolId {
   const name = protocolIn(database);
   return PROTOCOL_IDS.find((id) => id === name) ?? 'raft';

@@ -1,4 +1,6 @@
-/** What was said of a run while it went on, where its trace has forgotten too much to be checked again. */
+/**
+ * Reads the verdicts that the live checker recorded, for traces that have discarded too much to be rechecked.
+ */
 import type { EventId, TraceEvent } from '../../trace/model/events.ts';
 import { EVENT_FORMS } from '../../trace/exchange/event-forms.ts';
 import { flawOfFields } from '../../trace/exchange/form.ts';
@@ -17,7 +19,7 @@ export interface ToldLive {
   readonly linearizability: LinearizabilityVerdict;
 }
 
-/** @param evidenceOf the events of these that are still there */
+/** @param evidenceOf Describes those of the given events that are still in the trace. */
 export function toldLive(
   trace: TraceConnection,
   evidenceOf: (events: readonly EventId[]) => Evidence[],
@@ -61,7 +63,7 @@ export function toldLive(
 
 const WORDS = { holds: 'linearizable', violated: 'not-linearizable', unknown: 'unknown' } as const;
 
-/** A run that was cut off has none. */
+/** Returns the last recorded verdict. A run that ended abruptly has none, so every rule is unknown. */
 function lastVerdict(trace: TraceConnection): Pick<Verdict, 'rules' | 'keys'> {
   const body = trace
     .statement(

@@ -5,7 +5,7 @@ import { useRunStore } from '../../stores/run.ts';
 import { count, counted, span } from '../../wording/figures.ts';
 import { useChecksStore } from './checks-store.ts';
 
-/** How far a check is, how much the last one looked at, or why it came to nothing. */
+/** Shows the progress of a check, a summary of the last one, or why it failed. */
 const run = useRunStore();
 const checks = useChecksStore();
 
@@ -22,7 +22,7 @@ const said = computed(() => {
   if (isToldLive) return 'as it was checked while it ran: only windows of it were kept';
   const until = run.live ? `up to ${span(check.untilNs)}: ` : '';
   const { operations, keys, model } = linearizability;
-  // Runs of the lab have a store of keys and values; of a history it matters which object it was taken for.
+  // The lab's own runs always use `kv`. For an imported history, the chosen model is worth showing.
   const judged = model === null || model === 'kv' ? '' : `, judged as ${model}`;
   return `${until}${count(events)} events, ${counted(operations, 'operation')} on ${counted(keys, 'key')}${judged}, in ${span(ms * 1e6)}`;
 });

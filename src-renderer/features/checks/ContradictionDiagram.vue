@@ -7,7 +7,7 @@ import { formatMoment } from '../../wording/time.ts';
 import type { Bar } from './contradiction-layout.ts';
 import { BAR_PX, layoutContradiction } from './contradiction-layout.ts';
 
-/** The operations that contradict each other, as intervals, and where every order of them fails. */
+/** Draws the contradicting operations as intervals, and marks the point at which every order fails. */
 const props = defineProps<{ explanation: Explanation }>();
 const emit = defineEmits<{ follow: [operation: ExplainedOperation] }>();
 
@@ -44,7 +44,7 @@ function describe({ operation, role }: Bar): string {
 }
 
 function follow({ operation }: Bar): void {
-  // What stood there when the run began is no operation of it.
+  // An operation that represents the initial state does not exist in the Timeline.
   if (operation.invoked >= 0) emit('follow', operation);
 }
 </script>

@@ -7,7 +7,10 @@ import { useFollowingStore } from '../following/following-store.ts';
 import ContradictionDiagram from './ContradictionDiagram.vue';
 import ContradictionTable from './ContradictionTable.vue';
 
-/** Why what the clients saw has no order: drawn or as a table, and from each operation to its story in the Timeline. */
+/**
+ * Shows a linearizability violation as a diagram or a table. Clicking an operation follows it in the
+ * Timeline.
+ */
 defineProps<{ explanation: Explanation; asTable: boolean }>();
 
 const cursor = useCursorStore();

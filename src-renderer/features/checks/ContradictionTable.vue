@@ -3,7 +3,7 @@ import { computed } from 'vue';
 import type { ExplainedOperation, Explanation } from '../../../src-main/api/index.ts';
 import { formatMoment } from '../../wording/time.ts';
 
-/** The drawing in words: each operation, its place in the last order, and what it left. */
+/** The diagram as a table: each operation, its position in the last valid order, and the resulting value. */
 const props = defineProps<{ explanation: Explanation }>();
 defineEmits<{ follow: [operation: ExplainedOperation] }>();
 

@@ -6,37 +6,38 @@ import { useRunStore } from '../../stores/run.ts';
 import { allFindings, ruleRows } from './known-checks.ts';
 
 /**
- * What is known of the rules of the open run: what its trace says already, what the lab finds while the run lasts, and what a check of the
- * whole trace says, which is asked for.
+ * The check results for the open run: findings stored in its trace, findings of the live checker, and the
+ * result of a full check on request.
  */
 export const useChecksStore = defineStore('checks', () => {
   const bridge = useBridge();
   const run = useRunStore();
-  /** The check of the whole trace, or of what was recorded when it was asked for. */
+  /** The result of the full check. For a live run it covers what had been recorded when the check started. */
   const check = shallowRef<TraceCheck | null>(null);
-  /** While a check is under way. */
+  /** The progress of the running check, or null if there is none. */
   const progress = shallowRef<CheckProgress | null>(null);
-  /** Why it came to nothing. */
+  /** Why the last check failed. */
   const error = ref<string | null>(null);
-  /** Findings that stand in the trace. */
+  /** The findings stored in the trace. */
   const recorded = shallowRef<readonly FindingRow[]>([]);
-  /** Kept up while the run lasts; null where nobody does. */
+  /** The status from the live checker, or null if the run is not being checked live. */
   const live = computed(() => run.snapshot?.checks ?? null);
   const rules = computed(() => ruleRows(check.value, live.value));
   const findings = computed(() => allFindings(check.value, recorded.value));
-  /** How often rules were broken, as far as that is known. */
+  /** The number of known violations. */
   const violations = computed(() => {
     const broken = rules.value.reduce((sum, rule) => sum + rule.violations, 0);
     return Math.max(broken, findings.value.length, live.value?.findings ?? run.info?.findings ?? 0);
   });
 
   let end: (() => void) | null = null;
-  /** Who waits for the check under way. */
+  /** The callers waiting for the running check. */
   const waiting: { resolve(check: TraceCheck): void; reject(error: Error): void }[] = [];
 
   /**
-   * Checks what is recorded now. What was known before stays in sight meanwhile.
-   * @param initial the value that an imported history began with
+   * Starts a check of everything recorded so far. The previous result stays visible until it finishes.
+   *
+   * @param initial The initial value for an imported history.
    */
   function begin(initial?: string): void {
     const { runId } = run;
@@ -65,7 +66,7 @@ export const useChecksStore = defineStore('checks', () => {
     else end = unsubscribe;
   }
 
-  /** Ends a check that is under way. */
+  /** Cancels the running check. */
   function stop(reason = 'The check was ended.'): void {
     for (const { reject } of waiting.splice(0)) reject(new Error(reason));
     progress.value = null;
@@ -73,7 +74,10 @@ export const useChecksStore = defineStore('checks', () => {
     end = null;
   }
 
-  /** What a check of the whole trace says, of a live run one from now on. Rejects with a sentence. */
+  /**
+   * Resolves with the result of a full check. A live run is always checked again. Rejects with a message for
+   * the user.
+   */
   function whole(): Promise<TraceCheck> {
     if (check.value !== null && !run.live) return Promise.resolve(check.value);
     return new Promise((resolve, reject) => {
@@ -99,9 +103,9 @@ export const useChecksStore = defineStore('checks', () => {
     },
     { flush: 'sync' },
   );
-  // The disks of a scenario's nodes are judged after its trace was closed, and may add findings.
+  // A scenario audits the nodes' disks after its trace is closed, which may add findings.
   watch(() => [run.info, live.value?.findings, run.summary?.findings], look, { immediate: true });
-  // What was checked while it was recorded is not all of it.
+  // A check made during recording does not cover the whole run.
   watch(
     () => run.live,
     () => {

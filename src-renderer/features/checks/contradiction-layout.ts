@@ -1,13 +1,17 @@
 /**
- * The drawing of a contradiction: a lane a client with its calls as intervals, the last order that explained them as numbers on these, what
- * the object held in that order below, and the return with which it fails. Moments are set apart evenly, because a read of a millisecond and
- * a write of an hour before must both be seen. Pure; the window and the report draw the same.
+ * Lays out the diagram of a linearizability violation. Each client has a lane with its calls as intervals.
+ * Numbers mark the last valid order, a row below shows the object's value in that order, and a line marks the
+ * failing return. Timestamps are spaced evenly, so that a 1 ms read and a write from an hour earlier are both
+ * visible. The window and the report share this layout.
  */
 import type { ExplainedOperation, Explanation } from '../../../src-main/api/index.ts';
 import { stackSpans } from '../../drawing/spans.ts';
 import { formatMoment } from '../../wording/time.ts';
 
-/** step: it has a place in the last order; failing: it has none; origin: it put there what was read too late. */
+/**
+ * `step` is part of the last valid order, `failing` fits no order, and `origin` wrote the outdated value that
+ * was read.
+ */
 export type BarRole = 'step' | 'failing' | 'origin';
 
 export interface Bar {
@@ -16,9 +20,9 @@ export interface Bar {
   readonly x: number;
   readonly y: number;
   readonly width: number;
-  /** As much of its text as fits. */
+  /** The label, truncated to fit. */
   readonly text: string;
-  /** It goes on behind the drawing: it returned later, or never. */
+  /** True if the bar extends past the right edge, because the operation returned later or never. */
   readonly open: boolean;
 }
 
@@ -42,7 +46,7 @@ export interface ContradictionLayout {
   readonly ticks: readonly { readonly x: number; readonly text: string | null }[];
   readonly bars: readonly Bar[];
   readonly order: readonly OrderPoint[];
-  /** Where `held` stands. */
+  /** The y coordinate of the `held` row. */
   readonly heldY: number;
   readonly held: readonly Held[];
   readonly failsX: number;
@@ -54,7 +58,9 @@ const GUTTER_PX = 92;
 const RULER_PX = 52;
 const END_PX = 56;
 const PAD_PX = 10;
-/** A letter of the interface's face at 12 px, and a digit of the ruler's. */
+/**
+ * The approximate width of a letter in the 12 px UI font. `DIGIT_PX` is the width of a digit on the ruler.
+ */
 const LETTER_PX = 6.6;
 const DIGIT_PX = 7.3;
 const NUMBER_PX = 22;
@@ -92,7 +98,7 @@ export function layoutContradiction(explanation: Explanation, widthPx: number): 
   };
 }
 
-/** The moments that are drawn: every call, and every return up to the one that fails. */
+/** Returns the timestamps to draw: all invocations and returns up to the failing return. */
 function momentsOf(operations: readonly ExplainedOperation[], failsAt: number): readonly number[] {
   const all = operations.flatMap(({ invoked, completed }) => [invoked, completed ?? Infinity]);
   return [...new Set(all)].filter((at) => at <= failsAt).toSorted((a, b) => a - b);
@@ -115,7 +121,7 @@ interface LaneRow {
   readonly isFirst: boolean;
 }
 
-/** One lane a client; of one that called again before an answer came, another one below. */
+/** Assigns one lane to each client, plus extra rows if its calls overlap. */
 function laneRows(operations: readonly ExplainedOperation[]): readonly LaneRow[] {
   const rows: LaneRow[] = [];
   let next = 0;
@@ -142,7 +148,10 @@ function laneNames(rows: readonly LaneRow[]): ContradictionLayout['lanes'] {
     .map(({ operation, row }) => ({ name: operation.process, y: laneY(row) }));
 }
 
-/** One after the other, each within its operation and none later than the next one can be. */
+/**
+ * Positions the numbered points from left to right, each within its operation's bar and leaving room for the
+ * next.
+ */
 function orderPoints(order: Explanation['lastOrder'], bars: readonly Bar[]): readonly OrderPoint[] {
   const steps = order.flatMap(({ id }) => bars.filter(({ operation }) => operation.id === id));
   const latest: number[] = [];
@@ -161,7 +170,7 @@ function orderPoints(order: Explanation['lastOrder'], bars: readonly Bar[]): rea
   });
 }
 
-/** What the object held from each change on to the next. */
+/** Returns the object's value for each interval between changes. */
 function heldOver(
   lastOrder: Explanation['lastOrder'],
   order: readonly OrderPoint[],
@@ -174,7 +183,7 @@ function heldOver(
   });
 }
 
-/** Labels that would touch are left out, never that of the failing return. */
+/** Returns the ruler's ticks. Overlapping labels are omitted, except for the label of the failing return. */
 function ticksOf(
   operations: readonly ExplainedOperation[],
   failsAt: number,

@@ -6,7 +6,7 @@ import { LogRuns } from '../log-runs.ts';
 import { isKnown } from '../rule.ts';
 import type { PayloadOf, Handlers, Rule, Watch } from '../rule.ts';
 
-/** A leader's log when it was elected. */
+/** A leader's log at the time of its election. */
 interface Election {
   readonly term: Term;
   readonly leader: NodeId;
@@ -14,7 +14,9 @@ interface Election {
   readonly at: EventRef;
 }
 
-/** The last entry that the leader of a term has committed; by Log Matching it stands for all before it. */
+/**
+ * The last entry that the leader of a term committed. By Log Matching it also represents all earlier entries.
+ */
 interface Committed {
   readonly leaderTerm: Term;
   readonly leader: NodeId;
@@ -23,12 +25,16 @@ interface Committed {
   at: EventRef;
 }
 
-/** Elections whose log is remembered: only a leader that was replaced and has not heard of it commits after one of a higher term. */
+/**
+ * The number of recent elections whose log is kept. They are needed only when a deposed leader commits before
+ * it learns of a higher term.
+ */
 const ELECTIONS_MAX = 64;
 
 /**
- * The leader of a term holds every entry that a leader of a LOWER term commits, before or after the election: a candidate may
- * rightly win a term after the next one has committed (Raft §5.4). Compacted entries count as held.
+ * Checks that the leader of a term has every entry that a leader of a lower term commits, whether before or
+ * after the election. Only lower terms count, because a candidate may legitimately win a term after a higher
+ * term has committed (Raft §5.4). Compacted entries count as present.
  */
 export class LeaderCompleteness implements Rule {
   readonly id = 'leader-completeness';

@@ -6,18 +6,18 @@ import { UNKNOWN_HASH, UNKNOWN_TERM, firstDifference } from '../log-runs.ts';
 import { RecentMap } from '../recent-map.ts';
 import type { Handlers, Rule, Watch } from '../rule.ts';
 
-/** The prefix that ends with an entry, as somebody said it first. */
+/** The log prefix that ends at an entry, as first reported by any node. */
 interface Prefix {
   readonly term: Term;
   readonly hash: ChainHash;
   readonly by: EventRef;
-  /** Another entry at the same index, of another term. */
+  /** Another entry at the same index with a different term. */
   readonly next: Prefix | undefined;
 }
 
 /**
- * Two logs that have an entry of the same index and term are the same up to there: their chain hashes are (Raft §5.3). Where a trace
- * has no hashes, the terms in the logs are compared as they stand at that moment.
+ * Checks that two logs with an entry of the same index and term are identical up to that entry, by comparing
+ * chain hashes (Raft §5.3). If the trace has no hashes, it compares the terms in the current logs.
  */
 export class LogMatching implements Rule {
   readonly id = 'log-matching';
@@ -46,7 +46,7 @@ export class LogMatching implements Rule {
     },
   };
 
-  /** What the event says of an entry whose term only the log of its node knows. */
+  /** Compares the hash in an event that has no term, taking the term from the node's log. */
   #ofOwnLog(at: EventHead, index: LogIndex, hash: ChainHash): void {
     const node = this.#watch.cluster.node(at.source);
     const term = node.known ? node.log.termAt(index) : 0;

@@ -9,19 +9,19 @@ interface Vote {
   readonly by: EventRef;
 }
 
-/** A node on one disk. */
+/** A node together with one particular disk. */
 interface Voter {
   incarnation: number;
   storageId: StorageId | undefined;
   votes: Map<Term, Vote>;
-  /** The vote seen last: nearly every write of a node says the same one again. */
+  /** The most recent vote. It is cached because almost every disk write repeats it. */
   lastTerm: Term;
   lastCandidate: NodeId | null;
 }
 
 /**
- * One candidate a node, disk and term, across restarts. What counts is the vote on the disk and the one that was sent, and
- * not a transition, because a step's change may never reach the disk (Raft §5.2).
+ * Checks that a node votes for at most one candidate per term on a given disk, even across restarts (Raft
+ * §5.2). Only persisted and sent votes count, because an in-memory change may never reach the disk.
  */
 export class VoteDurability implements Rule {
   readonly id = 'vote-durability';
@@ -66,7 +66,7 @@ export class VoteDurability implements Rule {
   #voter({ source, incarnation }: EventHead): Voter {
     let voter = this.#voters.get(source);
     if (voter?.incarnation === incarnation) return voter;
-    // Its start is missing from the trace, and nobody knows on which disk that was.
+    // The node's start is missing from the trace, so its disk is unknown.
     voter = freshVoter(incarnation);
     this.#voters.set(source, voter);
     return voter;

@@ -10,15 +10,15 @@ interface Acknowledgement {
   readonly operation: OperationId;
   readonly index: LogIndex;
   readonly at: EventRef;
-  /** It was seen to stand there. */
+  /** True if the operation was found at this index in the committed sequence. */
   found: boolean;
   /** Other operations that were acknowledged at the same index. */
   rivals?: OperationId[];
 }
 
 /**
- * What a client was told to be written stands in the committed sequence where it was said to, compacted or not, and nothing else was
- * ever committed there. Judged at the end of the run.
+ * Checks that every acknowledged write is in the committed sequence at the acknowledged index, compacted or
+ * not, and that nothing else was ever committed there. Evaluated at the end of the run.
  */
 export class AcknowledgedNeverLost implements Rule {
   readonly id = 'acknowledged-never-lost';
@@ -27,7 +27,7 @@ export class AcknowledgedNeverLost implements Rule {
   readonly #watch: Watch;
   readonly #acknowledged = new RecentMap<LogIndex, Acknowledgement>((old) => this.#judge(old));
   #fresh: Acknowledgement[] = [];
-  /** Reads under way. */
+  /** The reads in flight. */
   readonly #reads = new Set<OperationId>();
   readonly #lost = new Set<OperationId>();
 
@@ -67,11 +67,11 @@ export class AcknowledgedNeverLost implements Rule {
   }
 
   #note({ operation, index, read }: PayloadOf<'answer' | 'complete'>, at: EventHead): void {
-    // Where it says how a read was served, it had no entry of its own.
+    // An answer with a `read` mode was served without a log entry.
     if (index === undefined || read !== undefined) return;
     const known = this.#acknowledged.get(index);
     if (known !== undefined) {
-      // The client's own word for what its node said before.
+      // The client's `complete` event repeats the node's earlier `answer`.
       if (known.operation === operation || known.rivals?.includes(operation) === true) return;
       (known.rivals ??= []).push(operation);
       const sentence = `operations ${known.operation} and ${operation} were both acknowledged as ${this.#watch.words.entry} ${index}`;
@@ -131,7 +131,7 @@ export class AcknowledgedNeverLost implements Rule {
     } else if (found || this.#stands(acknowledged, term, says)) this.#requireHeld(acknowledged, term, says);
   }
 
-  /** @returns whether it is known to stand where it should */
+  /** True if the committed entry at the acknowledged index is known to be this operation. */
   #stands({ operation, index, at }: Acknowledgement, term: number, says: string): boolean {
     const { sequence, created, words } = this.#watch;
     const creation = term === UNKNOWN_TERM ? undefined : created.creationOf(index, term);
@@ -150,7 +150,7 @@ export class AcknowledgedNeverLost implements Rule {
     return false;
   }
 
-  /** What is committed and nowhere any more is lost as well: the nodes say what their disks hold instead. */
+  /** Reports a committed write that no node has any more. The evidence shows what each disk holds instead. */
   #requireHeld({ index, at }: Acknowledgement, term: number, says: string): void {
     const { hasGaps, cluster, sequence, words } = this.#watch;
     if (hasGaps) return;
@@ -163,7 +163,7 @@ export class AcknowledgedNeverLost implements Rule {
     this.#report(`${says} of ${words.named(term)}, which no node holds at the end`, at, others);
   }
 
-  /** It shows with the last of them. */
+  /** Reports a finding at the latest of the given events. */
   #report(sentence: string, at: EventRef, events: readonly (EventRef | undefined)[]): void {
     const others = events.filter((event) => event !== undefined).toSorted((a, b) => a.atNs - b.atNs);
     const last = others[others.length - 1];

@@ -7,11 +7,14 @@ import type { Handlers, PayloadOf, Rule, Watch } from '../rule.ts';
 interface Leadership {
   readonly leader: NodeId;
   readonly since: EventRef;
-  /** Others that were found to lead the same term. */
+  /** Other nodes that were found to be leader in the same term. */
   readonly rivals: Set<NodeId>;
 }
 
-/** At most one leader a term, ever: whoever says that it leads, and whoever others take for the leader (Raft §5.2). */
+/**
+ * Checks that each term has at most one leader. A node counts as leader if it says so or if another node
+ * recognises it as leader (Raft §5.2).
+ */
 export class ElectionSafety implements Rule {
   readonly id = 'election-safety';
   checked = 0;
@@ -41,7 +44,7 @@ export class ElectionSafety implements Rule {
     if (this.#watch.coverage.terms === 'full') return true;
     const first = this.#presumed.get(term) ?? leader;
     this.#presumed.set(term, first);
-    // Nobody leads term 0: in an imported trace it stands for a term that was never logged.
+    // Term 0 has no leader. In an imported trace it represents a term that was never logged.
     if (term === 0 || first !== leader)
       this.#watch.unsure(
         this.id,

@@ -20,19 +20,20 @@ interface AppliedOperation {
 const NONE: readonly LogIndex[] = [];
 
 /**
- * Among committed entries of one operation at most one is applied, and the others are skipped; and what one node applies no other
- * skips, unless it had applied it before without keeping that in mind (dissertation §6.3).
+ * Checks that at most one committed entry of each operation is applied and the others are skipped. It also
+ * checks that no node skips an entry that another node applied, which would mean that it had applied the
+ * entry before and forgotten (dissertation §6.3).
  */
 export class ExactlyOnce implements Rule {
   readonly id = 'exactly-once';
   checked = 0;
   readonly #watch: Watch;
   #ranges: AppliedRange[] = [];
-  /** Up to here every entry was looked at, as the first node applied it. */
+  /** Every entry up to this index has been checked against the first node that applied it. */
   #lookedAt: LogIndex = 0;
-  /** A retry does not come later than as many others as are remembered. */
+  /** The recently applied operations. A retry is assumed to arrive before its original is evicted. */
   readonly #operations = new RecentMap<OperationId, AppliedOperation>();
-  /** Skipped where they were applied first: whoever applies one of these later must skip it too. */
+  /** The entries that the first node to reach them skipped. Every other node must skip them too. */
   readonly #skipped: LogIndex[] = [];
 
   constructor(watch: Watch) {
@@ -68,7 +69,7 @@ export class ExactlyOnce implements Rule {
     else this.#applied(id, index, at);
   }
 
-  /** Another node applies what was looked at before: only what was skipped then, or is now, matters. */
+  /** Checks a range that another node already applied. Only entries skipped then or now matter. */
   #again({ from, to, skipped = NONE, at }: AppliedRange): void {
     for (const index of skipped) if (index <= this.#lookedAt) this.#skippedAlone(index, at);
     for (let place = this.#skipped.length - 1; place >= 0; place--) {
@@ -102,7 +103,10 @@ export class ExactlyOnce implements Rule {
     this.#watch.findings.report(this.id, sentence, at, [known.at]);
   }
 
-  /** Which term stands at a committed index tells which of the entries created for that index counts. */
+  /**
+   * Returns the operation at a committed index. The committed term selects among the entries created for that
+   * index.
+   */
   #operationAt(index: LogIndex): OperationId | undefined {
     const { sequence, created } = this.#watch;
     const term = sequence.termAt(index);
@@ -110,7 +114,7 @@ export class ExactlyOnce implements Rule {
     return created.entryAt(index, term)?.id;
   }
 
-  /** Nobody that is watched applied what the snapshot brought. */
+  /** Handles a restored snapshot whose entries no observed node applied. */
   #jump({ index }: PayloadOf<'restore'>): void {
     if (index > this.#lookedAt && this.#watch.sequence.lastIndex < index)
       this.#watch.unsure(

@@ -9,7 +9,10 @@ import type { PayloadOf, Handlers, Rule, Watch } from '../rule.ts';
 interface ReadUnderWay {
   readonly key: string;
   readonly stale: boolean;
-  /** The newest entry that any client had been told of when it was invoked, and where. */
+  /**
+   * The highest index acknowledged to any client before the read was invoked. `floorAt` is that
+   * acknowledgement.
+   */
   readonly floor: LogIndex;
   readonly floorAt: EventRef | undefined;
   readonly invoked: EventRef;
@@ -25,9 +28,9 @@ interface Served {
 }
 
 /**
- * A read through the log, by ReadIndex or by lease returns no older state than when it was invoked: it was served at an index that
- * is not below any that a client had been told of before, and with the value that the committed sequence gives the key there
- * (dissertation §6.4). What a read that was asked for stale promises is {@link StaleReads}' to judge.
+ * Checks that a read through the log, by ReadIndex or under a lease is not stale. It must be served at an
+ * index no lower than any acknowledged before its invocation, and must return the key's committed value at
+ * that index (dissertation §6.4). {@link StaleReads} checks reads that allow stale results.
  */
 export class LeaseAndReadIndex implements Rule {
   readonly id = 'lease-and-read-index';
@@ -92,7 +95,7 @@ export class LeaseAndReadIndex implements Rule {
     const { sequence, words } = this.#watch;
     const expected = this.#values.valueAt(key, index);
     if (expected === undefined || expected === value) return;
-    // A retried read through the log gives what it gave the first time.
+    // A retried read through the log returns its original result.
     if (this.#values.isRepeated(operation, index)) return;
     const sentence = `read ${operation} of ${key} ${how} returned ${quoted(value)} at ${words.entry} ${index}, where the ${words.committed} sequence has ${quoted(expected)}`;
     this.#watch.findings.report(this.id, sentence, at, [sequence.committedBy(index)]);

@@ -5,23 +5,30 @@ import { refOf } from '../finding.ts';
 import type { EventRef } from '../finding.ts';
 import type { Handlers, Rule, Watch } from '../rule.ts';
 
-/** From some moment on a connected majority stays healthy, and clients go on writing; the rest may be crashed, cut or bridged. */
+/**
+ * A period in which a connected majority stays healthy and clients keep writing. The other nodes may be
+ * crashed, partitioned or bridged.
+ */
 export interface StablePhase {
   readonly fromNs: Nanoseconds;
   readonly healthy: readonly NodeId[];
-  /** How long it may take until something new is committed, and until whoever leads then leads for good. */
+  /** The time allowed for committing a new entry and for settling on a leader. */
   readonly boundNs: Nanoseconds;
-  /** No other leader may rise after the bound: PreVote and CheckQuorum promise it, plain Raft does not. */
+  /**
+   * True if no new leader may be elected after `boundNs`. PreVote and CheckQuorum guarantee this; plain Raft
+   * does not.
+   */
   readonly leaderMustStay: boolean;
-  /** Absent: it lasts to the end of the run. */
+  /** The end of the phase. The default is the end of the run. */
   readonly untilNs?: Nanoseconds;
 }
 
 type StablePhaseTold = Extract<ToldCommand, { readonly kind: 'stable-phase' }>;
 
 /**
- * In the stable phase a healthy node commits something within the bound, and after the bound no leader rises among the healthy. A
- * commit counts if nobody had come as far before the phase: what was under way when it began proves nothing.
+ * Checks that in a stable phase a healthy node commits within the time limit, and that no healthy node
+ * becomes leader after it. A commit counts only if it exceeds every commit index from before the phase,
+ * because catching up proves no progress.
  */
 export class Liveness implements Rule {
   readonly id = 'liveness';
@@ -29,7 +36,7 @@ export class Liveness implements Rule {
   readonly #watch: Watch;
   #phase: StablePhase | undefined;
   #healthy: ReadonlySet<NodeId> = new Set();
-  /** The highest commit index of any node before the phase, and in it. */
+  /** The highest commit index of any node before the phase. `#committedSince` is the highest during it. */
   #committedBefore: LogIndex = 0;
   #committedSince: LogIndex = 0;
   #firstCommit: EventRef | undefined;
@@ -39,12 +46,12 @@ export class Liveness implements Rule {
     this.#watch = watch;
   }
 
-  /** A stable phase was named, and no fork ended it before there was anything to judge. */
+  /** True if a stable phase was declared, unless a fork ended it before anything was checked. */
   get isAsked(): boolean {
     return this.#phase !== undefined || this.checked > 0;
   }
 
-  /** To be called before the events of the phase are fed. It ends the one before. */
+  /** Starts a stable phase and ends the previous one. Call this before feeding the events of the phase. */
   begin(phase: StablePhase): void {
     if (this.#phase !== undefined) this.#judgeCommit(this.#phase, phase.fromNs);
     this.#phase = phase;
@@ -56,11 +63,11 @@ export class Liveness implements Rule {
   readonly on: Handlers = {
     operator: ({ command: given, refused }, { atNs }) => {
       const command = toldCommand(given);
-      // From here on it is another run, in which nobody promised anything.
+      // A fork starts a different run, to which the stable phase does not apply.
       if (command?.kind === 'fork') this.#phase = undefined;
       if (command?.kind === 'stable-phase' && refused === undefined) this.begin(phaseOf(command, atNs));
     },
-    // Says nothing that a rule could judge, but until when the run was watched.
+    // Subscribed only so that this event extends the observed time of the run.
     'run-stopped': () => undefined,
     commit: (event, at) => {
       const phase = this.#phase;
@@ -109,7 +116,7 @@ export class Liveness implements Rule {
   }
 }
 
-/** What is on record may come from anywhere. */
+/** Builds a stable phase from a recorded command, which may come from an external trace. */
 function phaseOf({ healthy, boundMs, calmMs }: StablePhaseTold, fromNs: Nanoseconds): StablePhase {
   const boundNs = boundMs * 1e6;
   const untilNs = calmMs === undefined ? Infinity : fromNs + boundNs + calmMs * 1e6;

@@ -16,8 +16,9 @@ interface Reached {
 }
 
 /**
- * The persisted term never decreases, across restarts too, unless the disk is another one; commit and applied index never do within
- * one incarnation (Raft Figure 2; logcabin, `RaftConsensusInvariants.cc`).
+ * Checks that the persisted term never decreases, even across restarts, unless the disk was replaced. Also
+ * checks that the commit and applied indexes never decrease within an incarnation (Raft Figure 2; logcabin,
+ * `RaftConsensusInvariants.cc`).
  */
 export class Monotonic implements Rule {
   readonly id = 'monotonic';
@@ -66,7 +67,7 @@ export class Monotonic implements Rule {
     }
     node.applied = applied;
     this.#nodes.set(source, node);
-    // If the contents of the disk were not logged, the term of the start is a guess.
+    // If the disk contents were not logged, the starting term is only a guess.
     if (event.untold?.includes('disk') !== true) this.#persisted(at, node, term);
   }
 
@@ -88,7 +89,7 @@ export class Monotonic implements Rule {
     node.termAt = refOf(at);
   }
 
-  /** What is applied goes on from where it was. */
+  /** Checks that applying continues from the previous applied index. */
   #apply(at: EventHead, from: LogIndex, to: LogIndex): void {
     const node = this.#node(at);
     this.checked++;
@@ -110,7 +111,7 @@ export class Monotonic implements Rule {
   #node({ source, incarnation }: EventHead): Reached {
     let node = this.#nodes.get(source);
     if (node?.incarnation === incarnation) return node;
-    // Its start is missing from the trace, and with it what it came up with.
+    // The node's start is missing from the trace, so its initial state is unknown.
     const before = node;
     node = freshNode(incarnation);
     if (before !== undefined && before.incarnation > incarnation) return node;

@@ -17,9 +17,9 @@ interface Served {
 }
 
 /**
- * A read that was asked for however old may miss what is new, but nothing else: it gives what the committed entries make of the key, up to
- * the one that it was served at. All states that there are come of the same entries in the same order (Raft §5.4.3). How old the answers
- * were is measured.
+ * Checks reads that allow stale results. Such a read may miss recent writes, but must return the key's
+ * committed value at the index where it was served, because every state results from the same entries in the
+ * same order (Raft §5.4.3). Also measures how stale the reads were.
  */
 export class StaleReads implements Rule {
   readonly id = 'stale-reads';
@@ -28,7 +28,7 @@ export class StaleReads implements Rule {
   readonly log = new StalenessLog();
   readonly #watch: Watch;
   readonly #values: ReplayedValues;
-  /** Keys of the reads under way. */
+  /** The key of each stale read in flight. */
   readonly #keys = new Map<OperationId, string>();
   #served: Served[] = [];
 

@@ -12,8 +12,9 @@ interface Applied {
 }
 
 /**
- * One entry an index among those applied, across nodes and restarts (Raft §5.4.3). Compared are chain hashes where two
- * nodes say one of the same index, and at all other indexes the terms of what was committed there.
+ * Checks that no two nodes apply different entries at the same index, even across restarts (Raft §5.4.3). It
+ * compares chain hashes where two nodes report one for the same index, and the terms of committed entries
+ * elsewhere.
  */
 export class StateMachineSafety implements Rule {
   readonly id = 'state-machine-safety';
@@ -43,7 +44,7 @@ export class StateMachineSafety implements Rule {
     },
   };
 
-  /** @returns whether they are the same, as far as it is known */
+  /** Returns false if the hash differs from the one first reported for this index. */
   #compare(at: EventHead, index: LogIndex, hash: ChainHash): boolean {
     if (hash === UNKNOWN_HASH) return true;
     this.checked++;
@@ -63,7 +64,7 @@ export class StateMachineSafety implements Rule {
     return false;
   }
 
-  /** @param same no difference was reported of this event yet */
+  /** @param same False if a violation was already reported for this event. */
   #compareTerms(at: EventHead, same: boolean): void {
     const { conflicts } = this.#watch.sequence;
     if (conflicts.length === this.#conflictsSeen) return;
