@@ -223,7 +223,7 @@ async function linearizabilityOf(
   };
   if ('placed' in clients && (asked.model ?? asked.initial) !== undefined)
     throw new Error(
-      'The clients of this run used a store of keys and values that was empty at first: leave --model and --initial out.',
+      'The clients of this run used a key-value store that started empty. Remove --model and --initial.',
     );
   const { verdict, model, keys, operations, ms, reason, explanation } =
     'placed' in clients
@@ -244,9 +244,9 @@ async function linearizabilityOf(
 
 function tellUnfit(error: unknown): never {
   if (!(error instanceof Unfit)) throw error;
-  throw new Error(`${error.call.id} ${error.message}. Leave --model out, or name the one that was tested.`);
+  throw new Error(`${error.call.id} ${error.message}. Remove --model, or specify the model that was tested.`);
 }
 
 function momentText(ns: Nanoseconds): string {
-  return ns < 0 ? 'the beginning' : `${(ns / 1e9).toFixed(6)} s`;
+  return ns < 0 ? 'the start' : `${(ns / 1e9).toFixed(6)} s`;
 }

@@ -54,9 +54,7 @@ export function historyCallsOf(database: SqliteDatabase): readonly HistoryCall[]
   }
   for (const begun of open.values()) calls.push(callOf(begun, undefined));
   if (calls.length === 0)
-    throw new Error(
-      'The history holds no operation of a client, only what the nemesis did: there is nothing to judge.',
-    );
+    throw new Error('The history contains only nemesis operations, so there is nothing to check.');
   return calls.sort((a, b) => a.invoked - b.invoked);
 }
 
@@ -68,7 +66,7 @@ function ofEarlierVersion(database: SqliteDatabase): undefined {
     .get(...OTHERS) as string | undefined;
   if (other !== undefined)
     throw new CallsNotKept(
-      `An earlier version made this trace of a history that calls ${other}, and did not keep what it takes to judge that. Import the history again.`,
+      `This trace was imported by an earlier version, which did not keep the data needed to check ${other} calls. Import the history again.`,
     );
 }
 

@@ -38,7 +38,7 @@ export function operationsBefore(
   const found = entries.foundBefore(committed, clientSessions);
   if (found === undefined)
     throw new CallsNotKept(
-      'what the run was forked with is not known: its trace was redacted, or lacks some of it',
+      'the state that this run was forked from is unknown, because its trace is redacted or incomplete',
     );
   const written = [...found.pairs].map(([key, value]): Operation => ({
     id: `${PROCESS}/${key}`,
@@ -60,7 +60,7 @@ function openWrite({ id, data, index, term }: Entry): Operation[] {
   return [
     {
       id: `${id ?? PROCESS} at ${index}@${term}`,
-      process: `${PROCESS}/${index}@${term}`,
+      process: `${PROCESS}/${index}`,
       call: op === 'put' ? 'write' : op,
       key,
       ...('value' in command ? { value: command.value } : {}),

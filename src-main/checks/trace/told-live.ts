@@ -12,7 +12,7 @@ import type { Evidence, LinearizabilityVerdict, RuleVerdict } from '../model/ver
 type Verdict = Omit<Extract<TraceEvent, { kind: 'verdict' }>, keyof TraceEvent>;
 type Standing = Verdict['rules'][number];
 
-const UNTOLD = 'only windows of the run were kept, and its check did not come to an end while it went on';
+const UNTOLD = 'only time windows of the run were kept, and the live check did not finish';
 
 export interface ToldLive {
   readonly rules: readonly RuleVerdict[];

@@ -9,21 +9,21 @@ import { useChecksStore } from './checks-store.ts';
 const run = useRunStore();
 const checks = useChecksStore();
 
-const PHASES = { rules: 'The rules', orders: 'Orders of operations' } as const;
+const PHASES = { rules: 'Checking rules', orders: 'Checking linearizability' } as const;
 const under = computed(() => {
   const { progress } = checks;
   return progress === null ? null : `${PHASES[progress.phase]}, ${Math.floor(100 * progress.share)} %`;
 });
 const said = computed(() => {
   const { check, live } = checks;
-  if (live !== null) return `checked while it runs, ${span(live.behindMs * 1e6)} behind`;
-  if (check === null) return run.live ? 'This run goes on; it is checked when you say so.' : '';
+  if (live !== null) return `checking live, ${span(live.behindMs * 1e6)} behind`;
+  if (check === null) return run.live ? 'This run is in progress. Click Check now to check it.' : '';
   const { events, linearizability, ms, isToldLive } = check;
-  if (isToldLive) return 'as it was checked while it ran: only windows of it were kept';
+  if (isToldLive) return 'results of the live check: only time windows of this run were kept';
   const until = run.live ? `up to ${span(check.untilNs)}: ` : '';
   const { operations, keys, model } = linearizability;
   // The lab's own runs always use `kv`. For an imported history, the chosen model is worth showing.
-  const judged = model === null || model === 'kv' ? '' : `, judged as ${model}`;
+  const judged = model === null || model === 'kv' ? '' : `, ${model} model`;
   return `${until}${count(events)} events, ${counted(operations, 'operation')} on ${counted(keys, 'key')}${judged}, in ${span(ms * 1e6)}`;
 });
 const action = computed(() => {

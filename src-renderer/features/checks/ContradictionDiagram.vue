@@ -19,7 +19,7 @@ const scale = computed(() => appearance.tokens.rem / 16);
 const layout = computed(() =>
   layoutContradiction(props.explanation, Math.max(WIDTH_PX_MIN, Math.floor(width.value / scale.value))),
 );
-const object = computed(() => props.explanation.key ?? 'it');
+const object = computed(() => props.explanation.key ?? 'object');
 
 const LOOKS = {
   step: { fill: 'var(--s3)', stroke: 'var(--follower)', dash: undefined },
@@ -35,9 +35,9 @@ function describe({ operation, role }: Bar): string {
   const { text, process, invoked, completed } = operation;
   const place = props.explanation.lastOrder.findIndex(({ id }) => id === operation.id) + 1;
   const says = {
-    step: place > 0 ? `${place}. in the last order` : 'not needed in the last order',
-    failing: 'no order has a place for it',
-    origin: 'put there what was read too late',
+    step: place > 0 ? `step ${place} in the last valid order` : 'not needed in the last valid order',
+    failing: 'fits no valid order',
+    origin: 'wrote the outdated value that was read',
   }[role];
   const returned = completed === null ? 'never returned' : `returned at ${formatMoment(completed, 6)}`;
   return `${process}: ${text}, called at ${formatMoment(invoked, 6)}, ${returned}; ${says}. Follow it in the Timeline`;
@@ -56,7 +56,7 @@ function follow({ operation }: Bar): void {
       :width="layout.widthPx * scale"
       :height="layout.heightPx * scale"
       role="group"
-      aria-label="Operations as intervals; the same stands in the table"
+      aria-label="Operations drawn as intervals. The table shows the same information."
       class="block"
       font-size="12"
       data-testid="contradiction"
@@ -169,7 +169,7 @@ function follow({ operation }: Bar): void {
           stroke-width="2"
         />
         <text :x="layout.failsX - 6" y="34" text-anchor="end" fill="var(--violation)" font-weight="600">
-          no order from here on
+          no valid order from here
         </text>
       </g>
     </svg>

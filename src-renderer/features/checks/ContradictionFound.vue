@@ -31,7 +31,7 @@ function follow({ id, invoked }: ExplainedOperation): void {
   <ContradictionTable v-if="asTable" :explanation="explanation" class="mt-2" @follow="follow" />
   <ContradictionDiagram v-else :explanation="explanation" class="mt-3" @follow="follow" />
   <p class="mt-1 text-t2">
-    Press an operation to follow it in the Timeline: its messages, its entry, and the terms that it met.
-    <template v-if="!asTable">Moments are set apart evenly, whatever lies between them.</template>
+    Click an operation to follow its messages, its log entry and the terms it spanned in the Timeline.
+    <template v-if="!asTable">Times are spaced evenly, not to scale.</template>
   </p>
 </template>

@@ -32,8 +32,8 @@ const moment = (at: number | null): string =>
           <th scope="col">operation</th>
           <th scope="col" class="text-right">called</th>
           <th scope="col" class="text-right">returned</th>
-          <th scope="col" class="text-right">place in the last order</th>
-          <th scope="col">{{ explanation.key ?? 'it' }} then holds</th>
+          <th scope="col" class="text-right">position in last valid order</th>
+          <th scope="col">{{ explanation.key ?? 'object' }} then holds</th>
         </tr>
       </thead>
       <tbody>

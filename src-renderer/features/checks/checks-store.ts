@@ -67,7 +67,7 @@ export const useChecksStore = defineStore('checks', () => {
   }
 
   /** Cancels the running check. */
-  function stop(reason = 'The check was ended.'): void {
+  function stop(reason = 'The check was cancelled.'): void {
     for (const { reject } of waiting.splice(0)) reject(new Error(reason));
     progress.value = null;
     end?.();

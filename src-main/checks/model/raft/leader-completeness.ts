@@ -103,7 +103,10 @@ export class LeaderCompleteness implements Rule {
     const { index } = committed;
     if (committed.term < 0 || log.holds(index, committed.term)) return;
     const found = log.termAt(index);
-    const has = found < 0 ? `a log that ended at entry ${log.lastIndex}` : `one of term ${found} there`;
+    const has =
+      found < 0
+        ? `a log that ended at entry ${log.lastIndex}`
+        : `an entry of term ${found} at index ${index}`;
     const sentence = `${leader} was elected leader of term ${term} with ${has}, but entry ${index} of term ${committed.term} was committed by ${committed.leader}, the leader of term ${committed.leaderTerm}`;
     this.#watch.findings.report(this.id, sentence, at, [elected, committed.at]);
   }

@@ -62,7 +62,7 @@ export class LogMatching implements Rule {
       this.checked++;
       const differs = firstDifference(log, other.log, 1, index);
       if (differs === undefined) continue;
-      const sentence = `${at.source} and ${other.id} have the same entry ${index} of term ${term}, but before it entry ${differs} of term ${log.termAt(differs)} and of term ${other.log.termAt(differs)}`;
+      const sentence = `${at.source} and ${other.id} both have entry ${index} of term ${term}, but their logs differ at entry ${differs}, which has term ${log.termAt(differs)} on ${at.source} and term ${other.log.termAt(differs)} on ${other.id}`;
       findings.report(this.id, sentence, at, [other.syncedBy]);
       return;
     }
@@ -74,14 +74,17 @@ export class LogMatching implements Rule {
     const first = this.#prefixes.get(index);
     for (let known = first; known !== undefined; known = known.next) {
       if (known.term !== term) continue;
-      if (known.hash !== hash) this.#report(at, index, term, hash, known);
+      if (known.hash !== hash) this.#report(at, index, term, known);
       return;
     }
     this.#prefixes.set(index, { term, hash, by: refOf(at), next: first });
   }
 
-  #report(at: EventHead, index: LogIndex, term: Term, hash: ChainHash, { hash: other, by }: Prefix): void {
-    const sentence = `at entry ${index} of term ${term} the log of ${at.source} has the chain hash ${hash}, that of ${by.source} ${other}`;
+  #report(at: EventHead, index: LogIndex, term: Term, { by }: Prefix): void {
+    const sentence =
+      at.source === by.source
+        ? `${at.source} had two different logs up to entry ${index} of term ${term}`
+        : `${at.source} and ${by.source} both have entry ${index} of term ${term}, but their logs up to that entry differ`;
     this.#watch.findings.report(this.id, sentence, at, [by]);
   }
 }

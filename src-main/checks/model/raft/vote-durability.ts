@@ -60,7 +60,7 @@ export class VoteDurability implements Rule {
     }
     voter.incarnation = incarnation;
     voter.storageId = storageId ?? voter.storageId;
-    if (votedFor !== null) this.#vote(voter, at, term, votedFor, 'came up with a vote for');
+    if (votedFor !== null) this.#vote(voter, at, term, votedFor, 'started with a stored vote for');
   }
 
   #voter({ source, incarnation }: EventHead): Voter {
@@ -77,7 +77,7 @@ export class VoteDurability implements Rule {
     const known = voter.votes.get(term);
     if (known === undefined) voter.votes.set(term, { candidate, by: refOf(at) });
     else if (known.candidate !== candidate) {
-      const sentence = `${at.source} ${did} ${candidate} in term ${term}, in which it had voted for ${known.candidate}`;
+      const sentence = `${at.source} ${did} ${candidate} in term ${term}, but had already voted for ${known.candidate} in that term`;
       this.#watch.findings.report(this.id, sentence, at, [known.by]);
     }
     voter.lastTerm = term;

@@ -74,7 +74,7 @@ export class AcknowledgedNeverLost implements Rule {
       // The client's `complete` event repeats the node's earlier `answer`.
       if (known.operation === operation || known.rivals?.includes(operation) === true) return;
       (known.rivals ??= []).push(operation);
-      const sentence = `operations ${known.operation} and ${operation} were both acknowledged as ${this.#watch.words.entry} ${index}`;
+      const sentence = `Operations ${known.operation} and ${operation} were both acknowledged at ${this.#watch.words.entry} ${index}`;
       this.#watch.findings.report(this.id, sentence, at, [known.at]);
       return;
     }
@@ -112,10 +112,10 @@ export class AcknowledgedNeverLost implements Rule {
     const { sequence, words } = this.#watch;
     const { entry, committed } = words;
     const term = sequence.termAt(index);
-    const says = `operation ${operation} was acknowledged as ${entry} ${index}`;
+    const says = `Operation ${operation} was acknowledged at ${entry} ${index}`;
     if (term === NO_ENTRY) {
       if (this.#watch.hasGaps || sequence.hasMissed)
-        this.#watch.unsure(this.id, `whether ${entry} ${index} was ${committed} is not known`);
+        this.#watch.unsure(this.id, `it is unknown whether ${entry} ${index} was ${committed}`);
       else {
         const last = sequence.committedBy(sequence.lastIndex);
         this.#report(`${says}, but no ${entry} after ${sequence.lastIndex} was ever ${committed}`, at, [
@@ -126,7 +126,7 @@ export class AcknowledgedNeverLost implements Rule {
     }
     const other = sequence.conflicts.find((conflict) => conflict.index <= index && index <= conflict.to);
     if (other !== undefined) {
-      const sentence = `${says}, where ${other.other.source} ${words.learned} another ${words.value}, of ${words.named(other.otherTerm)} and not ${words.number(term)}`;
+      const sentence = `${says}, but ${other.other.source} ${words.learned} a different ${words.value} there, from ${words.named(other.otherTerm)} instead of ${words.named(term)}`;
       this.#report(sentence, at, [sequence.committedBy(index), other.other]);
     } else if (found || this.#stands(acknowledged, term, says)) this.#requireHeld(acknowledged, term, says);
   }
@@ -136,16 +136,13 @@ export class AcknowledgedNeverLost implements Rule {
     const { sequence, created, words } = this.#watch;
     const creation = term === UNKNOWN_TERM ? undefined : created.creationOf(index, term);
     if (creation === undefined) {
-      this.#watch.unsure(this.id, `which operation stands at ${words.entry} ${index} is not known`);
+      this.#watch.unsure(this.id, `the operation at ${words.entry} ${index} is unknown`);
       return false;
     }
     const id = creation.entries[index - creation.first]?.id;
     if (id === operation) return true;
-    const stands =
-      id === undefined
-        ? `${/^[aeiou]/.test(words.value) ? 'an' : 'a'} ${words.value} of no operation`
-        : `operation ${id}`;
-    const sentence = `${says}, where ${stands} of ${words.named(term)} is ${words.committed}`;
+    const stands = id === undefined ? `an internal ${words.value}` : `operation ${id}`;
+    const sentence = `${says}, but ${stands} from ${words.named(term)} was ${words.committed} there`;
     this.#report(sentence, at, [creation.by, sequence.committedBy(index)]);
     return false;
   }
@@ -160,7 +157,7 @@ export class AcknowledgedNeverLost implements Rule {
       disks.push(node.syncedBy);
     }
     const others = [sequence.committedBy(index), ...disks];
-    this.#report(`${says} of ${words.named(term)}, which no node holds at the end`, at, others);
+    this.#report(`${says} in ${words.named(term)}, but no node has it at the end of the run`, at, others);
   }
 
   /** Reports a finding at the latest of the given events. */

@@ -35,7 +35,7 @@ export class ElectionSafety implements Rule {
     leader: (event, at) => {
       const { leader, term } = event;
       if (leader !== null && leader !== at.source && this.#isEvidence(leader, event))
-        this.#leads(leader, term, at, `is taken by ${at.source} for the leader`);
+        this.#leads(leader, term, at, `was recognised by ${at.source} as the leader`);
     },
   };
 
@@ -48,7 +48,7 @@ export class ElectionSafety implements Rule {
     if (term === 0 || first !== leader)
       this.#watch.unsure(
         this.id,
-        `the trace does not record in which term ${first === leader ? leader : `${first} or ${leader}`} led`,
+        `the trace does not record in which term ${first === leader ? leader : `${first} or ${leader}`} was leader`,
       );
     return termAssumed !== true && term !== 0;
   }
@@ -62,7 +62,7 @@ export class ElectionSafety implements Rule {
     }
     if (known.leader === leader || known.rivals.has(leader)) return;
     known.rivals.add(leader);
-    const sentence = `${leader} ${how} of ${this.#watch.words.named(term)}, which ${known.leader} led`;
+    const sentence = `${leader} ${how} of ${this.#watch.words.named(term)}, which already had ${known.leader} as its leader`;
     this.#watch.findings.report(this.id, sentence, at, [known.since]);
   }
 }

@@ -90,7 +90,7 @@ export class ExactlyOnce implements Rule {
     }
     if (known.index === index) return;
     const { entry } = this.#watch.words;
-    const sentence = `operation ${id} was applied at ${entry} ${known.index} and again at ${entry} ${index} by ${at.source}`;
+    const sentence = `Operation ${id} was applied twice: at ${entry} ${known.index}, and again by ${at.source} at ${entry} ${index}`;
     this.#watch.findings.report(this.id, sentence, at, [known.at]);
   }
 
@@ -99,7 +99,7 @@ export class ExactlyOnce implements Rule {
     const known = id === undefined ? undefined : this.#operations.get(id);
     this.checked++;
     if (id === undefined || known?.index !== index) return;
-    const sentence = `${at.source} skipped operation ${id} at ${this.#watch.words.entry} ${index} as a repetition, where ${known.at.source} applied it for the first time`;
+    const sentence = `${at.source} skipped operation ${id} at ${this.#watch.words.entry} ${index} as a duplicate, but ${known.at.source} applied it there for the first time`;
     this.#watch.findings.report(this.id, sentence, at, [known.at]);
   }
 
@@ -119,7 +119,7 @@ export class ExactlyOnce implements Rule {
     if (index > this.#lookedAt && this.#watch.sequence.lastIndex < index)
       this.#watch.unsure(
         this.id,
-        `what stands before ${this.#watch.words.entry} ${index}, which was restored, is not known`,
+        `the contents of the snapshot restored at ${this.#watch.words.entry} ${index} are unknown`,
       );
   }
 }

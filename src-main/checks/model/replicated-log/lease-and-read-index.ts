@@ -82,7 +82,7 @@ export class LeaseAndReadIndex implements Rule {
     const how = howServed(event);
     if (index < floor) {
       const { entry } = this.#watch.words;
-      const sentence = `read ${operation} of ${key} ${how} returned the state of ${entry} ${index}, though ${entry} ${floor} had been acknowledged before it was invoked`;
+      const sentence = `Read ${operation} of ${key}, served ${how}, returned the state at ${entry} ${index}, but ${entry} ${floor} had been acknowledged before the read was invoked`;
       this.#watch.findings.report(this.id, sentence, at, [floorAt, invoked]);
       return;
     }
@@ -97,16 +97,16 @@ export class LeaseAndReadIndex implements Rule {
     if (expected === undefined || expected === value) return;
     // A retried read through the log returns its original result.
     if (this.#values.isRepeated(operation, index)) return;
-    const sentence = `read ${operation} of ${key} ${how} returned ${quoted(value)} at ${words.entry} ${index}, where the ${words.committed} sequence has ${quoted(expected)}`;
+    const sentence = `Read ${operation} of ${key}, served ${how}, returned ${quoted(value)} at ${words.entry} ${index}, but the ${words.committed} state at that point has ${quoted(expected)}`;
     this.#watch.findings.report(this.id, sentence, at, [sequence.committedBy(index)]);
   }
 }
 
 function howServed({ read, node }: PayloadOf<'complete'>): string {
-  const by = node === undefined ? '' : ` at ${node}`;
+  const by = node === undefined ? '' : ` on ${node}`;
   switch (read) {
     case 'lease':
-      return `by lease${by}`;
+      return `under a lease${by}`;
     case 'read-index':
       return `by ReadIndex${by}`;
     default:

@@ -89,7 +89,7 @@ export class Liveness implements Rule {
       if (!leaderMustStay || at.atNs <= fromNs + boundNs || at.atNs > untilNs) return;
       this.checked++;
       const lateMs = milliseconds(at.atNs - fromNs);
-      const sentence = `${at.source} became leader of ${this.#watch.words.named(event.term)} ${lateMs} ms into the stable phase, in which the leader had to stay after ${milliseconds(boundNs)} ms`;
+      const sentence = `${at.source} became leader of ${this.#watch.words.named(event.term)} at ${lateMs} ms into the stable phase, but the leader must not change after ${milliseconds(boundNs)} ms`;
       this.#watch.findings.report(this.id, sentence, at, [before]);
     },
   };
@@ -97,20 +97,22 @@ export class Liveness implements Rule {
   finish(endNs: Nanoseconds): void {
     const phase = this.#phase;
     if (phase !== undefined) this.#judgeCommit(phase, endNs);
-    else if (this.checked === 0) this.#watch.unsure(this.id, 'no stable phase was named');
+    else if (this.checked === 0) this.#watch.unsure(this.id, 'no stable phase was declared');
   }
 
   #judgeCommit({ fromNs, boundNs, healthy }: StablePhase, endNs: Nanoseconds): void {
     const first = this.#firstCommit;
     if (first === undefined && endNs < fromNs + boundNs) {
-      this.#watch.unsure(this.id, 'the stable phase ended before its bound was over');
+      this.#watch.unsure(this.id, 'the stable phase ended before its time limit');
       return;
     }
     this.checked++;
     if (first !== undefined && first.atNs <= fromNs + boundNs) return;
     const committed =
-      first === undefined ? 'nothing' : `something only ${milliseconds(first.atNs - fromNs)} ms into it`;
-    const sentence = `the healthy majority ${healthy.join(' ')} ${this.#watch.words.learned} ${committed}, but must have within ${milliseconds(boundNs)} ms of the stable phase`;
+      first === undefined
+        ? 'nothing'
+        : `its first new ${this.#watch.words.value} after ${milliseconds(first.atNs - fromNs)} ms`;
+    const sentence = `The healthy majority (${healthy.join(', ')}) ${this.#watch.words.learned} ${committed} in the stable phase, but must make progress within ${milliseconds(boundNs)} ms`;
     const at = first ?? this.#watch.lastEvent;
     if (at !== undefined) this.#watch.findings.report(this.id, sentence, at, [this.#lastLeader]);
   }

@@ -127,8 +127,8 @@ export class Monotonic implements Rule {
     to: number | string,
     within: boolean,
   ): void {
-    const where = within ? ` within incarnation ${at.incarnation}` : '';
-    const sentence = `the ${what} of ${at.source} fell from ${from} to ${to}${where}`;
+    const where = within ? ' without a restart' : '';
+    const sentence = `The ${what} of ${at.source} decreased from ${from} to ${to}${where}`;
     this.#watch.findings.report(this.id, sentence, at, [before]);
   }
 }

@@ -58,9 +58,9 @@ export class StaleReads implements Rule {
       if (expected === undefined) continue;
       this.checked++;
       if (expected === value) continue;
-      const by = node === undefined ? '' : ` at ${node}`;
+      const by = node === undefined ? '' : ` on ${node}`;
       const { entry, committed } = this.#watch.words;
-      const sentence = `stale read ${operation} of ${key}${by} returned ${quoted(value)} at ${entry} ${index}, where the ${committed} sequence has ${quoted(expected)}`;
+      const sentence = `Stale read ${operation} of ${key}${by} returned ${quoted(value)} at ${entry} ${index}, but the ${committed} state at that point has ${quoted(expected)}`;
       this.#watch.findings.report(this.id, sentence, at, [this.#watch.sequence.committedBy(index)]);
     }
   }

@@ -54,12 +54,12 @@ export class StateMachineSafety implements Rule {
       return true;
     }
     if (known.hash === hash) return true;
-    const { by, hash: other } = known;
-    const what = `different things up to ${this.#watch.words.entry} ${index}`;
+    const { by } = known;
+    const what = `different ${this.#watch.words.values} at or before ${this.#watch.words.entry} ${index}`;
     const sentence =
       at.source === by.source
-        ? `${at.source} has decided ${what}, one before and one after: the chain hash of its log was ${other} and is ${hash}`
-        : `${at.source} and ${by.source} have decided ${what}: their logs have the chain hashes ${hash} and ${other}`;
+        ? `At different times, ${at.source} ${this.#watch.words.learned} ${what}`
+        : `${at.source} and ${by.source} ${this.#watch.words.learned} ${what}`;
     this.#watch.findings.report(this.id, sentence, at, [by]);
     return false;
   }
@@ -75,7 +75,7 @@ export class StateMachineSafety implements Rule {
     const by = this.#watch.sequence.committedBy(index);
     const first = by === undefined ? 'another node' : by.source;
     const { entry, learned, named } = this.#watch.words;
-    const sentence = `${at.source} ${learned} ${entry} ${index} of ${named(otherTerm)}, ${first} the one of ${named(term)}`;
+    const sentence = `${at.source} ${learned} ${entry} ${index} from ${named(otherTerm)}, but ${first} ${learned} ${entry} ${index} from ${named(term)}`;
     this.#watch.findings.report(this.id, sentence, at, [by]);
   }
 }
