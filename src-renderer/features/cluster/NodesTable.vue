@@ -45,7 +45,7 @@ const links = computed(() => {
     const perSecond = rates.get(name) ?? 0;
     const trouble = suffered.get(name);
     if (perSecond === 0 && !trouble) return [];
-    const words = [...(trouble?.stopped ? ['cut'] : []), ...(trouble?.words ?? [])];
+    const words = [...(trouble?.stopped ? ['blocked'] : []), ...(trouble?.words ?? [])];
     return [{ name, ...endsOf(name), perSecond, words: words.join(', '), held: trouble?.held ?? 0 }];
   });
 });
