@@ -3,7 +3,7 @@ import { useCompareStore } from './compare-store.ts';
 import type { LinkedSide, Side } from './linked-sides.ts';
 import { linkSides } from './linked-sides.ts';
 
-/** While it stands, two timelines move together. */
+/** Keeps two timelines synchronized while this component is mounted. */
 const props = defineProps<{ sides: Record<Side, LinkedSide> }>();
 const compare = useCompareStore();
 linkSides(props.sides, { now: () => ({ active: compare.active, alignNs: compare.alignNs }) });

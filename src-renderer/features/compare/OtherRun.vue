@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { provideRunStores } from '../../stores/scope.ts';
 
-/** What stands inside speaks of a run of its own, not of the window's. */
+/** Gives its children their own run stores, so that they can show a run other than the window's open run. */
 provideRunStores();
 </script>
 

@@ -1,4 +1,4 @@
-/** The figures of two runs side by side. Pure. */
+/** Builds the table that compares the metrics of two runs. */
 import { certaintyOf, COST_MEASURES, leaderlessMs, wordsOf } from '../../../src-main/api/index.ts';
 import type {
   BallotCount,
@@ -22,9 +22,9 @@ export interface RunInFigures {
   readonly elections: readonly ElectionRow[];
   readonly leaderless: readonly LeaderlessRow[];
   readonly figures: RunFigures;
-  /** Where nobody leads. */
+  /** The ballot counts. Only present for basic Paxos. */
   readonly ballots?: readonly BallotCount[] | undefined;
-  /** Null until the trace has told them. */
+  /** Null until the cost metrics have loaded. */
   readonly costs: RunCosts | null;
 }
 
@@ -32,7 +32,7 @@ export interface FiguresRow {
   readonly name: string;
   readonly a: number | null;
   readonly b: number | null;
-  /** mean: what something comes to on the average. */
+  /** `mean` is an average per command or per write. */
   readonly unit: 'count' | 'mean' | 'ms' | 's';
   /** Absent if both values are exact. An unknown value is null. */
   readonly certainty?: Readonly<Record<'a' | 'b', Certainty>>;
@@ -43,10 +43,10 @@ export interface FiguresGroup {
   readonly rows: readonly FiguresRow[];
 }
 
-/** Elections told one by one; a run may have thousands. */
+/** The maximum number of elections listed individually, since a run may have thousands. */
 const ELECTIONS_SHOWN = 12;
 
-/** Marks each value of a row as a lower bound or as unknown, by the coverage of its run. */
+/** Marks each value of a row as a lower bound or as unknown, according to what its trace records. */
 type Qualify = (measure: RunMeasure, row: FiguresRow) => FiguresRow;
 
 function qualifier(runA: RunInFigures, runB: RunInFigures): Qualify {
@@ -89,7 +89,7 @@ export function figuresTable(a: RunInFigures, b: RunInFigures): FiguresGroup[] {
       rows: [
         row('duration', ({ info }) => info.durationNs / 1e9, 's', 'duration'),
         row('nodes', ({ info }) => info.nodes.length, 'count', 'nodes'),
-        // Numbers of other protocols count something else.
+        // Terms and ballots are not comparable across protocols.
         ...(inA === inB ? [qualify('highestTerm', termRow(a, b, inA))] : []),
         row('faults', ({ info }) => info.faults, 'count', 'faults'),
         row('findings', ({ info }) => info.findings),
@@ -148,12 +148,12 @@ export function figuresTable(a: RunInFigures, b: RunInFigures): FiguresGroup[] {
   ];
 }
 
-/** Where nobody leads there is nothing to count. */
+/** Wraps a metric so that it is null for basic Paxos, which has no elections. */
 function ofLed(of: (run: RunInFigures) => number): (run: RunInFigures) => number | null {
   return (run) => (wordsOf(run.info.protocol).isLed ? of(run) : null);
 }
 
-/** Where nobody leads; a run with a leader has none of these. */
+/** Returns the ballot counts of basic Paxos. They are null for a run of a leader-based protocol. */
 function ballotRows(a: RunInFigures, b: RunInFigures): FiguresGroup {
   const row = (name: string, of: 'chosen' | 'outbid'): FiguresRow => {
     const [inA, inB] = [a, b].map(({ ballots }) => (ballots ? sum(ballots.map((one) => one[of])) : null));
@@ -162,7 +162,10 @@ function ballotRows(a: RunInFigures, b: RunInFigures): FiguresGroup {
   return { title: 'Ballots', rows: [row('ballots chosen', 'chosen'), row('ballots outbid', 'outbid')] };
 }
 
-/** Only elections that replaced a leader count: the first of a run waits for the nodes' start. */
+/**
+ * Returns a function that computes the median of an election phase. Only elections that replaced a leader
+ * count, because the first one includes node startup.
+ */
 function middle(what: 'detectionMs' | 'campaignMs' | 'firstCommitMs') {
   return ({ elections }: RunInFigures): number | null =>
     median(
@@ -173,7 +176,7 @@ function middle(what: 'detectionMs' | 'campaignMs' | 'firstCommitMs') {
     );
 }
 
-/** The figures of cost, and under which name a trace tells each. */
+/** The cost metrics: label, key in `RunCosts`, and unit. */
 const COSTS: readonly (readonly [name: string, of: keyof RunCosts, unit: FiguresRow['unit']])[] = [
   ['messages a command', 'messages', 'mean'],
   ['bytes a command', 'bytes', 'mean'],
@@ -186,7 +189,10 @@ const COSTS: readonly (readonly [name: string, of: keyof RunCosts, unit: Figures
   ['no-ops', 'noOps', 'count'],
 ];
 
-/** A ballot is a round and a node: the rounds alone can be counted. */
+/**
+ * Returns the row for the highest term. A ballot consists of a round and a node, and only its round is
+ * compared.
+ */
 function termRow(a: RunInFigures, b: RunInFigures, { term, number }: ProtocolWords): FiguresRow {
   const [inA, inB] = [a, b].map(({ figures }) => parseInt(number(figures.termMax), 10));
   return {
@@ -197,7 +203,7 @@ function termRow(a: RunInFigures, b: RunInFigures, { term, number }: ProtocolWor
   };
 }
 
-/** The first with the first, the second with the second. */
+/** Returns one group per election, pairing the nth election of run A with the nth election of run B. */
 function electionGroups(runA: RunInFigures, runB: RunInFigures): FiguresGroup[] {
   const [a, b] = [runA.elections, runB.elections];
   const qualify = qualifier(runA, runB);
@@ -275,7 +281,7 @@ function most(values: readonly (number | null)[]): number | null {
   );
 }
 
-/** Without its unit, which stands in the name of the row: a column of numbers is read faster. */
+/** Formats a value without its unit. The unit is in the row label, which makes the column easier to scan. */
 export function figureText(value: number | null, unit: FiguresRow['unit']): string {
   if (value === null) return '–';
   if (unit === 'count') return count(value);
@@ -289,7 +295,7 @@ export function figureText(value: number | null, unit: FiguresRow['unit']): stri
         : count(Math.round(value));
 }
 
-/** The value of one run: `12.3`, `≥ 12.3` or `unknown`. */
+/** Formats the value of one run as `12.3`, `≥ 12.3` or `unknown`. */
 export function sideText(row: FiguresRow, side: 'a' | 'b'): string {
   const certainty = row.certainty?.[side] ?? 'exact';
   if (certainty === 'unknown') return 'unknown';
@@ -297,22 +303,25 @@ export function sideText(row: FiguresRow, side: 'a' | 'b'): string {
   return certainty === 'at-least' && row[side] !== null ? `≥ ${text}` : text;
 }
 
-/** `detection, ms` */
+/** Returns the row label with its unit, such as `detection, ms`. */
 export function rowName({ name, unit }: FiguresRow): string {
   return unit === 'count' || unit === 'mean' ? name : `${name}, ${unit}`;
 }
 
-/** `+12.3`, `−4`; a dash unless both values are exact, `same` where both read alike. */
+/**
+ * Formats B − A, such as `+12.3` or `−4`. Returns a dash unless both values are exact, and `same` if they are
+ * displayed identically.
+ */
 export function differenceText({ a, b, unit, certainty }: FiguresRow): string {
   if (a === null || b === null || certainty !== undefined) return '–';
   if (figureText(a, unit) === figureText(b, unit)) return 'same';
-  // A difference has as many digits as the figures themselves.
+  // Use the same precision for the difference as for the values.
   const isWhole = unit === 'mean' && Math.max(a, b) >= 100;
   const text = figureText(isWhole ? Math.round(Math.abs(b - a)) : Math.abs(b - a), unit);
   return `${b > a ? '+' : '−'}${text}`;
 }
 
-/** How many times A's figure B's is: `×1.25`; empty where that says nothing. */
+/** Formats B ÷ A, such as `×1.25`. Returns an empty string if the ratio is not meaningful. */
 export function ratioText({ a, b, unit, certainty }: FiguresRow): string {
   if (certainty !== undefined) return '';
   if (a === null || b === null || a <= 0 || b < 0 || figureText(a, unit) === figureText(b, unit)) return '';

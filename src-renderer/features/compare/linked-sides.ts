@@ -1,21 +1,27 @@
-/** Keeps two timelines and two cursors at the same distance from the moments that their runs are aligned at. */
+/** Keeps the viewports and cursors of two compared runs at the same offset from their alignment points. */
 import { onScopeDispose, watch } from 'vue';
 import type { Viewport } from '../../drawing/viewport.ts';
 
 export type Side = 'a' | 'b';
 
-/** The stores of one side, as far as they are linked. */
+/** The parts of one side's stores that are synchronized. */
 export interface LinkedSide {
   readonly timeline: { view: Viewport; follow: string };
   readonly cursor: { readonly atNs: number; seek(ns: number): void };
 }
 
 export interface Link {
-  /** Where the runs stand, and which side leads: the other goes along with it, even beyond its own ends. */
+  /**
+   * Returns the active side and both alignment points. The other side follows the active one, even past the
+   * ends of its own run.
+   */
   now(): { active: Side; alignNs: { a: number; b: number } };
 }
 
-/** Called in a component's setup, once both runs are there. */
+/**
+ * Synchronizes the two sides until the current scope is disposed. Call it in a component's setup, after both
+ * runs have loaded.
+ */
 export function linkSides(sides: Record<Side, LinkedSide>, { now }: Link): void {
   let moving = false;
   const quietly = (move: () => void): void => {
@@ -27,7 +33,7 @@ export function linkSides(sides: Record<Side, LinkedSide>, { now }: Link): void 
       moving = false;
     }
   };
-  /** From the leading side to the other. */
+  /** Copies the viewport, the cursor or both from the active side to the other side. */
   function carry(view: boolean, cursor: boolean): void {
     quietly(() => {
       const { active, alignNs } = now();

@@ -1,4 +1,4 @@
-/** Warns when two runs were made in ways that make their times incomparable. Pure. */
+/** Warns when the setups of two runs make their times incomparable. */
 import { importedFrom } from '../../../src-main/api/index.ts';
 import type { TraceInfo } from '../../../src-main/api/index.ts';
 
@@ -12,7 +12,7 @@ const ENGINES = {
 
 function engineOf({ options, profile, simulated }: Setup): keyof typeof ENGINES {
   if (importedFrom(options) !== undefined) return 'import';
-  // Traces of random schedules have only the profile to show that they were simulated.
+  // For a trace of a random schedule, only the profile shows that it was simulated.
   return simulated !== undefined || profile === 'simulation' ? 'simulation' : 'process';
 }
 
@@ -20,7 +20,10 @@ function machineOf({ machine: { os, cpu, cores } }: Setup): string {
   return `${cores} × ${cpu}, ${os}`;
 }
 
-/** Null if both runs used the same engine and machine. The machine does not matter in the simulation, where time is virtual. */
+/**
+ * Returns a warning, or null if both runs used the same engine and machine. The machine does not matter in
+ * the simulation, where time is virtual.
+ */
 export function setupWarning(a: Setup, b: Setup): string | null {
   const [engine, otherEngine] = [engineOf(a), engineOf(b)];
   if (engine !== otherEngine)

@@ -8,7 +8,7 @@ import { useChecksStore } from '../checks/checks-store.ts';
 import { useEndingStore } from './ending-store.ts';
 import VerdictNote from './VerdictNote.vue';
 
-/** Above the view of a run that is over: its verdict, its findings, and the moments that tell most. */
+/** The summary bar above a finished run: its verdict, its findings and its key moments. */
 const ending = useEndingStore();
 const cursor = useCursorStore();
 const checks = useChecksStore();

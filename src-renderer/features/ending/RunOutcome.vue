@@ -3,7 +3,7 @@ import type { RunSummary } from '../../../src-main/api/index.ts';
 import { counted } from '../../wording/figures.ts';
 import VerdictNote from './VerdictNote.vue';
 
-/** How a run of the list came out: its verdict and its findings, as far as there are any. */
+/** Shows the verdict and the number of findings of a run in the run list, if it has any. */
 defineProps<{ summary: RunSummary }>();
 </script>
 

@@ -2,7 +2,7 @@
 import { CircleCheck, CircleX } from '@lucide/vue';
 import type { ScenarioVerdict } from '../../../src-main/api/index.ts';
 
-/** Whether a run was as its scenario expects; all of the text shows on hovering. */
+/** Shows whether a run met the expectations of its scenario. The tooltip has the full text. */
 defineProps<{ verdict: ScenarioVerdict }>();
 </script>
 

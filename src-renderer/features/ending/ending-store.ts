@@ -8,7 +8,10 @@ import { useSelectionStore } from '../../stores/selection.ts';
 import { formatMoment } from '../../wording/time.ts';
 import { toldMoments, type ToldMoment } from './moment-words.ts';
 
-/** How the open run ended, once it has. Its cursor stands at the first key moment until somebody chooses another. */
+/**
+ * The outcome and key moments of the open run, once it has ended. The cursor starts at the first key moment
+ * unless the user has moved it.
+ */
 export const useEndingStore = defineStore('ending', () => {
   const run = useRunStore();
   const cursor = useCursorStore();
@@ -19,7 +22,8 @@ export const useEndingStore = defineStore('ending', () => {
   );
   const verdict = computed(() => (isOver.value ? run.summary?.verdict : undefined));
   const { answer } = useAsked('keyMoments', () => (isOver.value ? {} : null));
-  // Logs of servers tell of no clients, and an incident is often more than one loss.
+  // Imported server logs have no client data, and an incident often involves several leader losses, so list
+  // the later ones too.
   const { answer: stretches } = useAsked('leaderless', () => (isOver.value && !run.hasClients ? {} : null));
   const moments = computed(() =>
     answer.value === null

@@ -1,4 +1,4 @@
-/** The key moments of a run as buttons say them. Pure. */
+/** Builds the labels of the key moments of a run. */
 import type {
   KeyMoments,
   LeaderlessRow,
@@ -14,21 +14,24 @@ import { ruleName } from '../../wording/verdicts.ts';
 export interface ToldMoment {
   readonly atNs: Nanoseconds;
   readonly text: string;
-  /** More about it, where the text is short for something. */
+  /** Additional detail for the tooltip. */
   readonly more?: string;
-  /** What explains it. */
+  /** The item to select, so that the inspector explains the moment. */
   readonly item?: SelectedItem;
-  /** It went against a rule or an expectation. */
+  /** True if the moment is a rule violation or a failed expectation. */
   readonly isWrong?: true;
 }
 
-/** Clients always wait for a moment: what is shorter tells nothing. */
+/** Clients always wait briefly, so a shorter downtime is not reported. */
 const UNANSWERED_NS_MIN = 100e6;
 const LATER_LOSSES_MAX = 8;
 
 const lost = (leader: NodeId | null): string => (leader === null ? 'leader lost' : `leader ${leader} lost`);
 
-/** In order of time. @param later stretches without a leader behind the first, where they are to be told too */
+/**
+ * Returns the key moments of a run in time order.
+ * @param later Leaderless periods after the first one, if they should be listed too.
+ */
 export function toldMoments(
   { leaderLost, recovered, unanswered, firstFinding }: KeyMoments,
   verdict: ScenarioVerdict | undefined,
@@ -89,7 +92,7 @@ export function toldMoments(
       isWrong: true,
     });
   }
-  // Who asked just before the leader was lost waited because of that.
+  // An operation invoked just before the leader was lost waited because of that loss, so list the loss first.
   const lostNs = leaderLost?.atNs ?? 0;
   const place = ({ atNs, item: shown }: ToldMoment): number =>
     shown?.kind === 'operation' && atNs <= lostNs && (unanswered?.toNs ?? 0) > lostNs ? lostNs : atNs;

@@ -2,13 +2,15 @@
 import { useViewStore } from '../../stores/view.ts';
 import { useFaultsStore } from './faults-store.ts';
 
-/** Leads to the section of the help that says what a fault does, what is promised about it and what to look for. */
+/**
+ * Links to the Help section that describes a fault: what it does, what is guaranteed and what to look for.
+ */
 defineProps<{ type: string }>();
 const view = useViewStore();
 const faults = useFaultsStore();
 
 function show(type: string): void {
-  // The dialog would stand before what one wants to read.
+  // Close the dialog, which would cover the Help page.
   faults.dialogOpen = false;
   view.showHelp('faults', type);
 }

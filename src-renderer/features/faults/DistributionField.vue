@@ -3,7 +3,7 @@ import { computed, useId } from 'vue';
 import { REGIONS } from '../../../src-main/api/index.ts';
 import type { Distribution } from '../../../src-main/api/index.ts';
 
-/** How long something takes: of which form, and its figures. */
+/** A form field for a delay distribution: its kind and its parameters. */
 defineProps<{ label: string }>();
 const model = defineModel<Distribution>({ required: true });
 const id = useId();
@@ -23,7 +23,7 @@ const INITIAL: { [K in Distribution['kind']]: Extract<Distribution, { kind: K }>
   wan: { kind: 'wan', from: 'virginia', to: 'frankfurt' },
 };
 
-/** The figures of each form: name, what stands before and after it. */
+/** The parameters of each distribution: the key, and the text before and after its input. */
 const FIGURES: Partial<Record<Distribution['kind'], readonly [string, string, string][]>> = {
   fixed: [['ms', '', 'ms']],
   uniform: [

@@ -6,14 +6,14 @@ import type { FaultEntry, FaultField } from './catalogue.ts';
 import DistributionField from './DistributionField.vue';
 import type { Parameters } from './draft.ts';
 
-/** The parameters of a fault, one a row: name, then value with its unit. */
+/** The form fields of a fault, one row per parameter: label, value and unit. */
 defineProps<{ entry: FaultEntry }>();
 const model = defineModel<Parameters>({ required: true });
 const id = useId();
 const run = useRunStore();
 const groups = computed(() => messageGroups((run.summary ?? run.info)?.protocol ?? ''));
 
-/** What is empty is left out. */
+/** Sets a parameter, or removes it if the value is empty. */
 function set(name: string, value: unknown): void {
   const { [name]: _, ...others } = model.value;
   const empty = value === '' || (typeof value === 'number' && Number.isNaN(value));

@@ -10,7 +10,10 @@ import { defaultParameters, draftFault } from './draft.ts';
 import FaultFields from './FaultFields.vue';
 import { useFaultsStore } from './faults-store.ts';
 
-/** Parameters of one fault and the button that begins it. Why it cannot begin stands beside the button; whoever asks all the same has it refused. */
+/**
+ * The form for one fault, with the button that injects it. Problems are shown next to the button. An invalid
+ * fault can still be submitted, and the lab then rejects it.
+ */
 const props = defineProps<{ type: FaultType; targets: readonly string[] }>();
 const emit = defineEmits<{ begun: [] }>();
 
@@ -35,15 +38,15 @@ watch([() => props.type, () => props.targets, parameters, seconds], () => (refus
 const draft = computed<FaultDraft>(() =>
   entry.value ? draftFault(entry.value, props.targets, parameters.value) : { flaw: 'Choose a fault.' },
 );
-/** What the lab is asked for, also where it will refuse: the trace keeps that. */
+/** The fault to send. It is sent even if the lab will reject it, so that the trace records the attempt. */
 const asked = computed(() => ('fault' in draft.value ? draft.value.fault : draft.value.asked));
-/** Why nobody can be asked. */
+/** Why the form cannot be submitted at all, or null. */
 const obstacle = computed(() => {
   if (control.ready !== true)
     return control.ready === false ? 'No cluster runs.' : `Not now: ${control.ready}`;
   return asked.value === undefined && 'flaw' in draft.value ? draft.value.flaw : null;
 });
-/** Why it will be refused, as far as can be told from here. */
+/** Why the lab will reject the fault, as far as the window can predict, or null. */
 const flaw = computed(() => {
   if ('flaw' in draft.value) return draft.value.flaw;
   if (seconds.value !== '' && !(seconds.value > 0)) return 'A fault lasts more than 0 s.';

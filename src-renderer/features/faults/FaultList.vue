@@ -8,7 +8,7 @@ import { faultTitle, untilOf } from '../../wording/faults.ts';
 import { span } from '../../wording/figures.ts';
 import { useFaultsStore } from './faults-store.ts';
 
-/** Faults that act, each with how long still and the button that ends it. */
+/** Lists active faults, each with its remaining time and a button that ends it. */
 defineProps<{ faults: readonly ActiveFault[] }>();
 const control = useControlStore();
 const store = useFaultsStore();

@@ -5,7 +5,7 @@ import type { FaultScope } from './catalogue.ts';
 import { FAULT_CATALOGUE, FAULT_GROUPS, scopeOf, titleWithHow } from './catalogue.ts';
 import FaultForm from './FaultForm.vue';
 
-/** Every fault that can be done to a node, or to links, by kind; the chosen one opens below with its parameters. */
+/** Lists the faults for a node or for links, by group. The form for the selected fault opens below. */
 const props = defineProps<{ scope: FaultScope; targets: readonly string[] }>();
 const chosen = ref<FaultType | null>(null);
 const form = useTemplateRef('form');

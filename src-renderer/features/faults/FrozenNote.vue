@@ -8,7 +8,10 @@ import { useChecksStore } from '../checks/checks-store.ts';
 import { useFaultsStore } from './faults-store.ts';
 import { useHeldStore } from './held-store.ts';
 
-/** While the whole cluster goes one message at a time: that it does, and why, how many wait, the next step and the way out. */
+/**
+ * The banner of step-by-step mode. It shows why the cluster is frozen and how many messages are held, with
+ * buttons to step and to resume.
+ */
 const faults = useFaultsStore();
 const held = useHeldStore();
 const checks = useChecksStore();

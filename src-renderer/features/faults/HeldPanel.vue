@@ -13,20 +13,23 @@ import { GONE_MS, inPlace, type HeldLink, type HeldRow } from './held-rows.ts';
 import type { ReleaseHow } from './held-store.ts';
 import { useHeldStore } from './held-store.ts';
 
-/** Messages that wait in doors, link by link, with what each would do; each can be delivered, dropped or doubled, in any order. */
+/**
+ * Lists the held messages by link, with the effect that each would have. The user can deliver, drop or
+ * duplicate them in any order.
+ */
 const held = useHeldStore();
 const run = useRunStore();
 const control = useControlStore();
 const displayed = useDisplayedStore();
 const selection = useSelectionStore();
 const ready = computed(() => control.ready === true);
-/** The one that a step delivers. */
+/** The message that Step would deliver next. */
 const next = computed(() => held.messages[0]?.id);
 
 const links = shallowRef<readonly HeldLink[]>(held.links);
 const list = useTemplateRef('list');
 const isAimedAt = useElementHover(list);
-/** Once nothing has changed for so long, and the pointer is elsewhere. */
+/** Removes the placeholders once the list has been unchanged for a while and the pointer is elsewhere. */
 const closeUp = useTimeoutFn(
   () => {
     if (!isAimedAt.value) links.value = held.links;
@@ -55,13 +58,19 @@ function waysFor({ isFolded }: HeldRow): typeof WAYS {
 function release({ messages }: HeldRow, how: ReleaseHow): void {
   held.release(messages, how).catch(() => undefined);
 }
-/** How long the oldest of a link has waited; empty while the clocks stand still. */
+/**
+ * Formats how long the oldest message on a link has been held. Empty below 100 ms, as when the clocks are
+ * frozen.
+ */
 function waited(rows: readonly HeldRow[]): string {
   const row = rows.find(({ goneMs }) => goneMs === undefined);
   const ns = displayed.atNs - (row?.messages[0]?.sinceNs ?? Infinity);
   return ns < 1e8 ? '' : `for ${span(ns)}`;
 }
-/** What it would do to the node as it is now; its type alone until the trace has told what it says. */
+/**
+ * Describes what delivering the message would do to its receiver now. Shows only the type until the details
+ * have loaded.
+ */
 function effectOf({ messages: [message], detail, goneMs }: HeldRow): string {
   const to = displayed.nodes.find(({ id }) => id === message?.to);
   if (goneMs !== undefined) return 'held no more';

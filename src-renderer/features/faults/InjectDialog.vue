@@ -19,7 +19,10 @@ import FaultForm from './FaultForm.vue';
 import { useFaultsStore } from './faults-store.ts';
 import LinkMatrix from './LinkMatrix.vue';
 
-/** Which fault, on what, and how: each step leads to the next with Enter. */
+/**
+ * The dialog for injecting a fault: choose the fault, then its target, then its parameters. Enter advances to
+ * the next step.
+ */
 const faults = useFaultsStore();
 const query = ref('');
 const details = useTemplateRef('details');
@@ -31,7 +34,7 @@ const groups = computed(() => {
     FAULT_CATALOGUE,
     (one) => `${fullTitle(one)} ${one.group} ${one.does}`,
   );
-  // In the order of the groups while nothing is typed; else the best first.
+  // Search results are sorted by relevance. Without a query, faults are listed by group.
   if (query.value.trim() !== '') return [{ name: 'Found', entries: found }];
   return FAULT_GROUPS.map((name) => ({ name, entries: found.filter((one) => one.group === name) }));
 });
@@ -45,7 +48,7 @@ watch(
   },
 );
 
-/** The focus goes where the next answer is given: to the target while there is none, else to the parameters. */
+/** Focuses the next input: the target if none is chosen yet, otherwise the parameters. */
 async function toDetails(): Promise<void> {
   await nextTick();
   await nextTick();

@@ -3,7 +3,10 @@ import { computed } from 'vue';
 import { allLinks, linkName } from '../../../src-main/api/index.ts';
 import type { LinkName, NodeId } from '../../../src-main/api/index.ts';
 
-/** Directed links as a table of boxes: a row sends, a column receives. Names of rows and columns take all of theirs. */
+/**
+ * A matrix of checkboxes for directed links, with senders as rows and receivers as columns. A header toggles
+ * its whole row or column.
+ */
 const props = defineProps<{ nodes: readonly NodeId[] }>();
 const model = defineModel<readonly LinkName[]>({ required: true });
 const chosen = computed(() => new Set(model.value));

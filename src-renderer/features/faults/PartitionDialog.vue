@@ -11,17 +11,20 @@ import { useFaultsStore } from './faults-store.ts';
 import type { Cut, Preset } from './partitions.ts';
 import { cutOf, cutOfGroups, cutSentence, PRESET_WORDS, PRESETS } from './partitions.ts';
 
-/** Divides the cluster without a mouse: a known shape, or a group for each node. What would be cut is said before it is. */
+/**
+ * A keyboard-friendly dialog for partitioning the cluster, by preset or by assigning each node to a group. It
+ * previews the links that would be blocked.
+ */
 const faults = useFaultsStore();
 const cluster = useClusterState();
 const control = useControlStore();
 const selection = useSelectionStore();
 const LETTERS = [...'ABCDEFGHI'];
-/** As many groups as there are nodes. */
+/** There can be as many groups as nodes. */
 const groupNames = computed(() => LETTERS.slice(0, faults.nodes.length));
 
 const preset = ref<Preset>('groups');
-/** The node that the shape turns on. */
+/** The node that the preset is built around. */
 const pivot = ref('');
 const letters = ref<Record<string, string>>({});
 const refusal = ref<string | null>(null);

@@ -4,8 +4,9 @@ import { useFaultsStore } from './faults-store.ts';
 import { cutSentence, groupWords } from './partitions.ts';
 
 /**
- * While a node is dragged: a place for each group that there is, and one to be alone. It lies over the strip of operations, so that no
- * node is hidden; what letting go would cut is said here and drawn on the links.
+ * The drop zones that appear while a node is dragged: one for each group, and one to isolate the node. The
+ * tray covers the operations strip, so that it hides no node, and describes the partition that dropping would
+ * create.
  */
 const faults = useFaultsStore();
 const over = computed(() => faults.dragged?.over ?? null);

@@ -1,16 +1,19 @@
-/** Every fault as the window offers it: what it is called, what it acts on, and which parameters people may set. */
+/** The faults that the UI offers, with their titles, targets and editable parameters. */
 import { DEATH_POINTS, DOWN_TYPES } from '../../../src-main/api/index.ts';
 import type { Distribution, FaultType } from '../../../src-main/api/index.ts';
 
-/** In the order in which they are offered. */
+/** The fault groups, in display order. */
 export const FAULT_GROUPS = ['Process', 'Clock', 'Disk', 'Messages', 'Connections'] as const;
 export type FaultGroup = (typeof FAULT_GROUPS)[number];
 export type FaultScope = 'node' | 'links';
 
-/** A parameter: `name` is that of the fault's schema. What is optional and left empty is not sent. */
+/**
+ * A form field for a fault parameter. `name` is the key in the fault's schema. An optional field that is left
+ * empty is not sent.
+ */
 export type FaultField =
   | { kind: 'number'; name: string; label: string; unit: string; value: number | null; optional?: true }
-  /** Shown in per cent, kept from 0 to 1. */
+  /** Displayed as a percentage and stored as a fraction from 0 to 1. */
   | { kind: 'share'; name: string; label: string; value: number | null; optional?: true }
   | { kind: 'distribution'; name: string; label: string; value: Distribution }
   | { kind: 'choice'; name: string; label: string; none: string; choices: readonly string[] };
@@ -19,10 +22,10 @@ export interface FaultEntry {
   type: FaultType;
   group: FaultGroup;
   title: string;
-  /** One line: what it does. */
+  /** A one-line description of the fault's effect. */
   does: string;
   fields: readonly FaultField[];
-  /** Message types can be picked. */
+  /** True if the fault can be limited to certain message types. */
   byType: boolean;
   key: string;
 }
@@ -201,7 +204,10 @@ export const FAULT_CATALOGUE: readonly FaultEntry[] = [
 
 const BY_TYPE = new Map<string, FaultEntry>(FAULT_CATALOGUE.map((one) => [one.type, one]));
 
-/** Undefined for types that this window does not offer (those of a foreign trace, for instance). */
+/**
+ * Returns the catalogue entry of a fault type, or undefined if the UI does not offer it (for example, a type
+ * from an external trace).
+ */
 export function faultEntry(type: string): FaultEntry | undefined {
   return BY_TYPE.get(type);
 }
@@ -210,7 +216,7 @@ export function scopeOf({ group }: Pick<FaultEntry, 'group'>): FaultScope {
   return group === 'Messages' || group === 'Connections' ? 'links' : 'node';
 }
 
-/** Where verb and group alone would not make a phrase. */
+/** Full titles for faults whose title and group do not combine into a natural phrase. */
 const FULL_TITLES: Partial<Record<FaultType, string>> = {
   partition: 'Cut links',
   rate: 'Limit the rate of links',
@@ -226,19 +232,27 @@ const AFTER: Record<FaultGroup, string> = {
   Connections: ' connections',
 };
 
-/** `Delay messages`, `Step the clock`: the title where its group is not in sight. */
+/**
+ * Returns a title that makes sense without its group heading, such as `Delay messages` or `Step the clock`.
+ */
 export function fullTitle({ group, title, type }: FaultEntry): string {
   return FULL_TITLES[type] ?? `${title}${AFTER[group]}`;
 }
 
-/** Beside the buttons that kill and pause a node at once, those that ask how say so. */
+/**
+ * Titles that distinguish the configurable kill and pause from the immediate Kill and Pause buttons next to
+ * them.
+ */
 const WITH_HOW: Partial<Record<FaultType, string>> = { kill: 'Kill at a point…', pause: 'Pause for a time…' };
 
 export function titleWithHow({ title, type }: FaultEntry): string {
   return WITH_HOW[type] ?? title;
 }
 
-/** Whether a length can be given: some faults are over at once, or last until the node is restarted. */
+/**
+ * Returns true if a fault takes a duration. The others are instantaneous, or last until the node is
+ * restarted.
+ */
 export function hasLength(type: FaultType): boolean {
   return type !== 'clock-step' && !DOWN_TYPES.some((down) => down === type);
 }

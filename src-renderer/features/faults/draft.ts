@@ -1,4 +1,4 @@
-/** A fault on its way from a form to the lab, and from the trace back to what it was. */
+/** Converts form values to a fault for the lab, and a recorded fault back to its definition. */
 import { faultSchema, recordedFault } from '../../../src-main/api/index.ts';
 import type { ActingFault, ActiveFault, Fault } from '../../../src-main/api/index.ts';
 import type { FaultEntry } from './catalogue.ts';
@@ -15,7 +15,10 @@ export function defaultParameters(entry: FaultEntry): Parameters {
   return parameters;
 }
 
-/** The fault, or a sentence that says what is wrong with it; `asked`: as it stands there, for the lab to refuse and to record. */
+/**
+ * A valid fault, or a validation message in `flaw`. `asked` is the invalid fault as entered, which can still
+ * be sent so that the lab rejects and records it.
+ */
 export type FaultDraft = { fault: Fault } | { flaw: string; asked?: Fault };
 
 export function draftFault(
@@ -31,11 +34,13 @@ export function draftFault(
   if (parsed.success) return { fault: parsed.data };
   const issue = parsed.error.issues[0];
   const flaw = issue ? sentence(issue.message) : 'This is no fault that the lab knows.';
-  // What belongs to a form cannot leave the window.
+  // Copy the values, because the form's reactive proxies cannot be sent to another process.
   return { flaw, asked: JSON.parse(JSON.stringify(asked)) as Fault };
 }
 
-/** What acts, as the fault that it began as; undefined where this version does not know it. */
+/**
+ * Reconstructs the definition of an active fault. Returns undefined if this version does not know its type.
+ */
 export function actingFault({ id, type, targets, parameters }: ActiveFault): ActingFault | undefined {
   const fault = recordedFault(type, targets, parameters);
   return fault && { id, fault };

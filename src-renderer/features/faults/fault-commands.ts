@@ -7,7 +7,7 @@ import { useFaultsStore } from './faults-store.ts';
 import { useHeldStore } from './held-store.ts';
 import { cutOf } from './partitions.ts';
 
-/** Breaking things: every fault by its name, partitions, and what is held. */
+/** Returns the commands that inject faults, partition the cluster and release held messages. */
 export function faultCommands(): CommandDefinition[] {
   const control = useControlStore();
   const faults = useFaultsStore();

@@ -20,14 +20,14 @@ import { actingFault } from './draft.ts';
 import type { Cut, Destination, Groups } from './partitions.ts';
 import { cutLinks, cutOfGroups, groupsLeft, groupWords, isWhole, regroup } from './partitions.ts';
 
-/** A node on its way into another group, and what letting go would cut. */
+/** A node that is being dragged to another partition group. */
 export interface Dragged {
   node: NodeId;
-  /** What the pointer is over; null: nothing that would take it. */
+  /** The drop target under the pointer, or null if there is none. */
   over: Destination | null;
 }
 
-/** What acts, what is about to, and how nodes are divided. */
+/** The active faults, the state of the fault dialogs, and the current partition groups. */
 export const useFaultsStore = defineStore('faults', () => {
   const announcer = useAnnouncer();
   const control = useControlStore();
@@ -36,7 +36,7 @@ export const useFaultsStore = defineStore('faults', () => {
 
   const active = computed<readonly ActiveFault[]>(() => cluster.state?.faults ?? []);
   const acting = computed(() => active.value.flatMap((fault) => actingFault(fault) ?? []));
-  /** Who takes part, in order. */
+  /** The ids of all nodes that have been started, in order. */
   const nodes = computed<NodeId[]>(() =>
     cluster.nodes.filter(({ status }) => status !== 'absent').map(({ id }) => id),
   );
@@ -45,13 +45,17 @@ export const useFaultsStore = defineStore('faults', () => {
     return inForce ? votersOf(inForce.configuration) : nodes.value;
   });
 
-  // The dialog that injects: what, and on what. The inspector has the same form without it.
+  // The state of the injection dialog: whether it is open, the fault type and its targets. The inspector
+  // embeds the same form without a dialog.
   const dialogOpen = ref(false);
   const dialogType = ref<FaultType | null>(null);
   const dialogTargets = shallowRef<readonly string[]>([]);
   const partitionOpen = ref(false);
 
-  /** Asks for the rest: which fault, or its parameters. What is selected is the target where the fault can act on it. */
+  /**
+   * Opens the injection dialog for a fault type, or for choosing one if `type` is null. The current selection
+   * becomes the target if it suits the fault.
+   */
   function ask(type: FaultType | null): void {
     dialogType.value = type;
     dialogTargets.value = suggestedTargets(type);
@@ -66,12 +70,12 @@ export const useFaultsStore = defineStore('faults', () => {
     return node && entry ? allLinks(nodes.value).filter((link) => link.split('>').includes(node)) : [];
   }
 
-  /** Why it cannot begin now beside what acts already; undefined if it can. */
+  /** Returns why a fault conflicts with the active faults, or undefined if it does not. */
   function conflict(fault: Fault): string | undefined {
     return conflictOf(fault, acting.value);
   }
 
-  /** Rejects with the lab's sentence. */
+  /** Injects a fault. Rejects with the lab's error message. */
   async function inject(fault: Fault, forMs?: number): Promise<FaultId | undefined> {
     const length = forMs === undefined ? {} : { forMs };
     const result = await control.execute({ kind: 'inject', fault, ...length }, 'asker');
@@ -82,17 +86,20 @@ export const useFaultsStore = defineStore('faults', () => {
     await control.execute({ kind: 'end-fault', fault });
   }
 
-  /** Every clock stands still, and the cluster goes one message at a time. */
+  /** True in step-by-step mode, in which all clocks are stopped and messages are delivered one at a time. */
   const frozen = computed(() => isFrozen(cluster.nodes, active.value));
   async function setFrozen(on: boolean): Promise<void> {
     await control.execute({ kind: 'stepping', on });
   }
 
   const cut = computed<Set<LinkName>>(() => cutLinks(active.value));
-  /** How partitions divide the nodes now; one group while nothing does. */
+  /** The groups into which partitions currently divide the nodes. A single group if there is no partition. */
   const groups = computed<Groups>(() => groupsLeft(nodes.value, cut.value));
 
-  /** Begins the new partition before the old ones end, so that nothing slips through between them. */
+  /**
+   * Replaces the current partition. The new one starts before the old ones end, so that no message slips
+   * through in between.
+   */
   async function divide(next: Cut): Promise<void> {
     const before = active.value.filter(({ type }) => type === 'partition').map(({ id }) => id);
     if (next.links.length > 0)
@@ -101,7 +108,7 @@ export const useFaultsStore = defineStore('faults', () => {
   }
 
   const dragged = ref<Dragged | null>(null);
-  /** The groups as they would be. */
+  /** The groups that dropping the dragged node would create, or null if nothing would change. */
   const groupsAfter = computed<Groups | null>(() => {
     const drag = dragged.value;
     if (!drag?.over) return null;
@@ -114,7 +121,7 @@ export const useFaultsStore = defineStore('faults', () => {
     return isWhole(after) ? { links: [], shape: '' } : cutOfGroups(after, nodes.value);
   });
 
-  /** Lets go of what is dragged: divides where that changes something. */
+  /** Drops the dragged node, and applies the new partition if it differs from the current one. */
   async function drop(): Promise<void> {
     const next = cutAfter.value;
     const { node, over } = dragged.value ?? {};

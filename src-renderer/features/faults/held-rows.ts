@@ -1,31 +1,34 @@
-/** Messages that wait in doors, as the panel lists them: link by link, heartbeats folded. Pure. */
+/** Groups held messages into the rows of the Held messages panel: by link, with heartbeats collapsed. */
 import { messageForm } from '../../../src-main/api/index.ts';
 import type { HeldMessage, MessageDetail, MessageId, NodeId } from '../../../src-main/api/index.ts';
 
-/** A message that waits in a door, with the node whose door it is. */
+/** A held message, with the node that it is addressed to. */
 export interface Waiting extends HeldMessage {
   to: NodeId;
 }
 
 export interface HeldRow {
-  /** One message; or several heartbeats, which say the same. */
+  /** One message, or several equivalent heartbeats. */
   readonly messages: readonly Waiting[];
-  /** Of the first one; undefined until the trace has told it. */
+  /** The details of the first message. Undefined until they have loaded from the trace. */
   readonly detail: MessageDetail | undefined;
   readonly isFolded: boolean;
-  /** Since when it waits no longer and only keeps its place, on the window's clock. */
+  /** When the message was released, on the window's clock. The row then remains briefly as a placeholder. */
   readonly goneMs?: number;
 }
 
 export interface HeldLink {
-  /** `n1>n2`. */
+  /** The link name, such as `n1>n2`. */
   readonly link: string;
   readonly from: NodeId;
   readonly to: NodeId;
   readonly rows: readonly HeldRow[];
 }
 
-/** The link whose message has waited longest comes first, and within a link what has waited longest. */
+/**
+ * Groups held messages by link. Both the links and their rows are ordered oldest first, as `messages` must
+ * be.
+ */
 export function heldLinks(
   messages: readonly Waiting[],
   details: ReadonlyMap<MessageId, MessageDetail>,
@@ -50,7 +53,7 @@ function rowsOf(
   isUnfolded: boolean,
 ): HeldRow[] {
   const rows: { messages: Waiting[]; detail: MessageDetail | undefined; isFolded: boolean }[] = [];
-  /** A row a type: those that say the same. */
+  /** Heartbeats of the same type share one row. */
   const heartbeats = new Map<string, Waiting[]>();
   for (const message of waiting) {
     const detail = details.get(message.id);
@@ -68,13 +71,14 @@ function rowsOf(
   return rows.map((row) => ({ ...row, isFolded: row.messages.length > 1 }));
 }
 
-/** For so long what is gone keeps its place: a second click in a row meets no other button. */
+/** How long a released row keeps its place, so that a double-click does not hit the next row's button. */
 export const GONE_MS = 1_000;
 
 /**
- * Nothing moves: what waits no longer keeps its place for a while, and what comes is put behind.
+ * Merges the current rows into the previous ones without moving any. Released rows remain as placeholders for
+ * `GONE_MS`, and new rows are appended.
  *
- * @param isAimedAt somebody has the pointer there: then all keeps its place
+ * @param isAimedAt True while the pointer is over the list, in which case no placeholder is removed.
  */
 export function inPlace(
   before: readonly HeldLink[],

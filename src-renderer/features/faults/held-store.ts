@@ -10,11 +10,11 @@ import { heldLinks } from './held-rows.ts';
 
 export type ReleaseHow = 'deliver' | 'drop' | 'twice';
 
-/** Of so many the panel tells what they are; those behind them are counted. */
+/** The maximum number of held messages that the panel lists. The rest are only counted. */
 const NAMED_MAX = 60;
 const AGAIN_MS = 400;
 
-/** What doors hold: the messages that their nodes name, the one that has waited longest first, and how many there are in all. */
+/** The messages that are held on links, oldest first, and their total count. */
 export const useHeldStore = defineStore('held', () => {
   const displayed = useDisplayedStore();
   const control = useControlStore();
@@ -28,16 +28,19 @@ export const useHeldStore = defineStore('held', () => {
   const total = computed(() => displayed.nodes.reduce((sum, node) => sum + countHeld(node), 0));
 
   const named = computed(() => messages.value.slice(0, NAMED_MAX));
-  /** What the messages say: a node's state tells their types only. */
+  /** The contents of the messages, loaded from the trace because the node state has only their types. */
   const details = shallowRef<ReadonlyMap<MessageId, MessageDetail>>(new Map());
-  /** Links whose heartbeats are listed one by one. */
+  /** The links whose heartbeats are expanded. */
   const unfolded = ref(new Set<string>());
   const links = computed(() => heldLinks(named.value, details.value, unfolded.value));
   let isAsking = false;
   let soon: ReturnType<typeof setTimeout> | undefined;
   onScopeDispose(() => clearTimeout(soon));
 
-  /** A message that has just been sent may not be in the trace yet: it is asked for again soon. */
+  /**
+   * Loads the message details. A message that was just sent may not be in the trace yet, so missing ones are
+   * retried shortly.
+   */
   async function ask(): Promise<void> {
     if (isAsking) return;
     isAsking = true;
@@ -53,7 +56,7 @@ export const useHeldStore = defineStore('held', () => {
       clearTimeout(soon);
       if (known.size < named.value.length) soon = setTimeout(() => void ask(), AGAIN_MS);
     } catch {
-      // What they say is left out then; whether they wait is known all the same.
+      // The panel can still list the messages without their details.
     } finally {
       isAsking = false;
     }
@@ -82,7 +85,7 @@ export const useHeldStore = defineStore('held', () => {
     const holding = displayed.nodes.filter((node) => countHeld(node) > 0).map(({ id }) => id);
     for (const node of holding) await control.execute({ kind: 'release', node, which: 'all', how });
   }
-  /** Delivers the one that has waited longest in the whole cluster. */
+  /** Delivers the oldest held message in the cluster. */
   async function step(): Promise<void> {
     await control.execute({ kind: 'step' });
   }

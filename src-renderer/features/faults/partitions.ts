@@ -1,4 +1,4 @@
-/** Ways to divide a cluster: which links they cut, and what is left of each side. */
+/** Partition presets, and helpers that compute the links a partition blocks and the groups that remain. */
 import {
   cutsAroundBridge,
   cutsBetweenGroups,
@@ -11,10 +11,10 @@ import type { ActiveFault, LinkName, NodeId } from '../../../src-main/api/index.
 
 export type Groups = readonly (readonly NodeId[])[];
 
-/** What is to be cut, and how it was meant. */
+/** A partition: the links to block and a description of its shape. */
 export interface Cut {
   links: LinkName[];
-  /** For people, in the trace: `n1 n2 | n3 n4 n5`. */
+  /** A human-readable description that is stored in the trace, such as `n1 n2 | n3 n4 n5`. */
   shape: string;
 }
 
@@ -36,7 +36,10 @@ export const PRESET_WORDS: Record<Preset, { title: string; does: string }> = {
   'one-way': { title: 'One way', does: 'One node is heard by nobody, but hears everybody.' },
 };
 
-/** `chosen` is the leader, or whichever node the preset turns on. */
+/**
+ * Returns the partition for a preset. `chosen` is the node that the preset is built around, usually the
+ * leader.
+ */
 export function cutOf(preset: Exclude<Preset, 'groups'>, nodes: readonly NodeId[], chosen: NodeId): Cut {
   const others = nodes.filter((node) => node !== chosen);
   switch (preset) {
@@ -57,7 +60,7 @@ export function cutOfGroups(groups: Groups, nodes: readonly NodeId[]): Cut {
   return { links: cutsBetweenGroups(groups, nodes), shape: groupWords(groups) };
 }
 
-/** The minority with `chosen` in it, and the rest. */
+/** Splits the nodes into a minority that contains `chosen`, and the rest. */
 function halves(nodes: readonly NodeId[], chosen: NodeId): Groups {
   const minority = [chosen, ...nodes.filter((node) => node !== chosen)].slice(
     0,
@@ -67,12 +70,15 @@ function halves(nodes: readonly NodeId[], chosen: NodeId): Groups {
   return [kept, nodes.filter((node) => !kept.includes(node))];
 }
 
-/** `n1 n2 | n3 n4 n5`. */
+/** Formats groups as `n1 n2 | n3 n4 n5`. */
 export function groupWords(groups: Groups): string {
   return groups.map((group) => group.join(' ')).join(' | ');
 }
 
-/** Who still hears whom in both directions, through any number of others; the smallest name first. */
+/**
+ * Returns the connected groups of nodes, in node order. Two nodes are connected unless the link between them
+ * is blocked in both directions.
+ */
 export function groupsLeft(nodes: readonly NodeId[], cut: ReadonlySet<LinkName>): Groups {
   const left = new Set(nodes);
   const groups: NodeId[][] = [];
@@ -91,12 +97,15 @@ export function groupsLeft(nodes: readonly NodeId[], cut: ReadonlySet<LinkName>)
   return groups;
 }
 
-/** The links that partitions cut now. */
+/** Returns the links that the active partitions block. */
 export function cutLinks(faults: readonly Pick<ActiveFault, 'type' | 'targets'>[]): Set<LinkName> {
   return new Set(faults.filter(({ type }) => type === 'partition').flatMap(({ targets }) => targets));
 }
 
-/** Where a node is taken: into the group of another, apart with another one, or alone. */
+/**
+ * Where a dragged node is dropped: into another node's group, into a new group with another node, or into a
+ * group of its own.
+ */
 export type Destination = { kind: 'group' | 'apart'; with: NodeId } | { kind: 'alone' };
 
 export function regroup(groups: Groups, node: NodeId, to: Destination): Groups {
@@ -109,7 +118,7 @@ export function regroup(groups: Groups, node: NodeId, to: Destination): Groups {
   return filled(without.map((group) => (group.includes(beside) ? [...group, node].sort() : group)));
 }
 
-/** Without empty ones, in the order of their first nodes. */
+/** Removes empty groups and sorts the rest by their first node. */
 function filled(groups: Groups): Groups {
   return groups.filter((group) => group.length > 0).sort((a, b) => (a[0] ?? '').localeCompare(b[0] ?? ''));
 }
@@ -118,7 +127,7 @@ export function isWhole(groups: Groups): boolean {
   return groups.length < 2;
 }
 
-/** What a cut will do, in a sentence: how many links, and which side can still decide. */
+/** Describes the effect of a partition: how many links it blocks and which side keeps a quorum. */
 export function cutSentence(cut: Cut, nodes: readonly NodeId[], voters: readonly NodeId[]): string {
   const count = cut.links.length;
   if (count === 0) return 'Cuts nothing.';
@@ -134,7 +143,7 @@ export function cutSentence(cut: Cut, nodes: readonly NodeId[], voters: readonly
   return `Cuts ${count} ${count === 1 ? 'link' : 'links'}; ${outcome}.`;
 }
 
-/** Both nodes of a link. */
+/** Returns the sender and the receiver of a link. */
 export function nodesOf(link: LinkName): readonly [NodeId, NodeId] {
   const { from, to } = endsOf(link);
   return [from, to];

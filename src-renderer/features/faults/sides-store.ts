@@ -8,13 +8,16 @@ import { useRunStore } from '../../stores/run.ts';
 import type { Groups } from './partitions.ts';
 import { groupsLeft, isWhole } from './partitions.ts';
 
-/** The links that are drawn as cut: no message passes. A hold is drawn as a queue instead, because the user can deliver its messages. */
+/**
+ * Returns the links that are drawn as blocked. A hold is drawn as a queue instead, because the user can
+ * deliver its messages.
+ */
 export function stoppedLinks(faults: readonly ActiveFault[]): Set<LinkName> {
   const cuts = faults.filter((fault) => stopsLink(fault) && fault.type !== 'hold');
   return new Set(cuts.flatMap(({ targets }) => targets.filter((target) => target.includes('>'))));
 }
 
-/** The running leaders that cannot commit. */
+/** Returns the running leaders that cannot commit. */
 export function cutOffLeaders(
   nodes: readonly Pick<NodeState, 'id' | 'role' | 'status' | 'term' | 'configuration'>[],
   faults: readonly ActiveFault[],
@@ -34,13 +37,13 @@ export function cutOffLeaders(
   );
 }
 
-/** The sides of a partition, and the leaders that can no longer commit, as the views show them. */
+/** The sides of the current partition, and the leaders that can no longer commit, at the displayed time. */
 export const useSidesStore = defineStore('sides', () => {
   const displayed = useDisplayedStore();
   const run = useRunStore();
   const stopped = computed(() => stoppedLinks(displayed.faults));
   const inForce = computed(() => configurationOf(displayed.nodes));
-  /** Empty while every node still reaches every other, at least through others. */
+  /** Empty if every node can still reach every other node, at least indirectly. */
   const sides = computed<Groups>(() => {
     const members = displayed.nodes.filter((node) => !isOutsider(node, inForce.value));
     const groups = groupsLeft(

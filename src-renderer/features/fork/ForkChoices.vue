@@ -3,7 +3,7 @@ import { useRunStore } from '../../stores/run.ts';
 import TimerFields from '../timers/TimerFields.vue';
 import { useForkStore, type ForkDraft } from './fork-store.ts';
 
-/** How a fork is to go on: its timers, and what else may differ. */
+/** The options of a fork: its timers, workload, faults and seed. */
 const draft = defineModel<ForkDraft>({ required: true });
 const fork = useForkStore();
 const run = useRunStore();

@@ -7,7 +7,7 @@ import { useForkStore } from './fork-store.ts';
 
 const VIEWS: ReadonlySet<string> = new Set(['cluster', 'timeline', 'latency', 'checks']);
 
-/** Going on otherwise from the moment that is shown. */
+/** Returns the command that forks a new run from the cursor position. */
 export function forkCommands(): CommandDefinition[] {
   const run = useRunStore();
   const fork = useForkStore();

@@ -11,29 +11,31 @@ import { sentenceOf } from '../../wording/figures.ts';
 import { usePlaceStore } from '../places/place-store.ts';
 import { changedTimers, timersOf, timersProblem, type TimerFigures } from '../timers/timers.ts';
 
-/** What is asked for, as the dialog's fields hold it. */
+/** The fork request as it is being edited in the dialog. */
 export interface ForkDraft {
   readonly runId: string;
   readonly title: string;
   readonly atNs: number;
-  /** It is replayed and goes on in virtual time; otherwise a new cluster is started. */
+  /**
+   * True if the fork replays the run and continues in virtual time. Otherwise it starts a new real cluster.
+   */
   readonly simulated: boolean;
   readonly live: boolean;
   readonly leader: { readonly id: string; readonly term: number } | null;
   readonly down: readonly string[];
   readonly paused: readonly string[];
-  /** As the run had them. */
+  /** The timers of the original run. */
   readonly timersBefore: Readonly<TimerFigures>;
   timers: TimerFigures;
   clients: number;
   keepFaults: boolean;
-  /** Other random choices from the moment on. */
+  /** True to use a new random seed from the fork point onwards. */
   otherLuck: boolean;
 }
 
 const CLIENTS_MAX = 256;
 
-/** Going on from the cursor in a new run. */
+/** The state of the dialog that forks a new run from the cursor position. */
 export const useForkStore = defineStore('fork', () => {
   const bridge = useBridge();
   const run = useRunStore();
@@ -43,7 +45,7 @@ export const useForkStore = defineStore('fork', () => {
   const announcer = useAnnouncer();
   const settings = useSettingsStore();
   const draft = ref<ForkDraft | null>(null);
-  /** What came of it, until it is read. */
+  /** The result of the fork, kept until the user dismisses it. */
   const answer = shallowRef<ForkAnswer | null>(null);
   const busy = ref(false);
   const error = ref<string | null>(null);
@@ -52,7 +54,7 @@ export const useForkStore = defineStore('fork', () => {
     const { info } = run;
     if (!run.runId || !info) return;
     const timers = timersOf(info.options);
-    // Before the cursor leaves the live edge: the state there is known, the one of a moment has to be asked for.
+    // Read the state before pausing. The live state is available now, whereas a past state has to be queried.
     const { nodes, state } = cluster;
     const atNs = Math.round(cursor.atNs);
     cursor.pause();
@@ -76,7 +78,7 @@ export const useForkStore = defineStore('fork', () => {
     };
   }
 
-  /** Why it cannot be asked for like that; null: it can. */
+  /** The validation error of the draft, or null if it is valid. */
   const problem = computed(() => (draft.value ? problemOf(draft.value, run.words.isLed) : null));
 
   async function start(): Promise<void> {
@@ -121,7 +123,7 @@ function problemOf({ timers, clients }: ForkDraft, isLed: boolean): string | nul
   return null;
 }
 
-/** What is as it was is not said. */
+/** Builds the fork request, leaving out the timers that are unchanged. */
 function asked(draft: ForkDraft): ForkAsked {
   const { runId, atNs, simulated, timersBefore, timers, clients, keepFaults, otherLuck } = draft;
   return {
