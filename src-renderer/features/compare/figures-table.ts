@@ -130,7 +130,7 @@ export function figuresTable(a: RunInFigures, b: RunInFigures): FiguresGroup[] {
               row('median campaign', middle('campaignMs'), 'ms', 'campaign'),
               row('median first commit', middle('firstCommitMs'), 'ms', 'firstCommit'),
               row(
-                'clients waited, longest',
+                'longest client downtime',
                 ({ elections }) => most(elections.map((one) => one.downtimeMs)),
                 'ms',
                 'downtime',
@@ -159,7 +159,7 @@ function ballotRows(a: RunInFigures, b: RunInFigures): FiguresGroup {
     const [inA, inB] = [a, b].map(({ ballots }) => (ballots ? sum(ballots.map((one) => one[of])) : null));
     return { name, a: inA ?? null, b: inB ?? null, unit: 'count' };
   };
-  return { title: 'Ballots', rows: [row('ballots chosen', 'chosen'), row('ballots outbid', 'outbid')] };
+  return { title: 'Ballots', rows: [row('ballots chosen', 'chosen'), row('ballots preempted', 'outbid')] };
 }
 
 /**
@@ -178,13 +178,13 @@ function middle(what: 'detectionMs' | 'campaignMs' | 'firstCommitMs') {
 
 /** The cost metrics: label, key in `RunCosts`, and unit. */
 const COSTS: readonly (readonly [name: string, of: keyof RunCosts, unit: FiguresRow['unit']])[] = [
-  ['messages a command', 'messages', 'mean'],
-  ['bytes a command', 'bytes', 'mean'],
-  ['round trips a write', 'roundTrips', 'mean'],
-  ['syncs a command', 'syncs', 'mean'],
-  ['clients waited after the fault', 'downtimeMs', 'ms'],
-  ['change of leader, messages', 'changeMessages', 'count'],
-  ['change of leader, bytes', 'changeBytes', 'count'],
+  ['messages per command', 'messages', 'mean'],
+  ['bytes per command', 'bytes', 'mean'],
+  ['round trips per write', 'roundTrips', 'mean'],
+  ['fsyncs per command', 'syncs', 'mean'],
+  ['client downtime after the fault', 'downtimeMs', 'ms'],
+  ['leader change, messages', 'changeMessages', 'count'],
+  ['leader change, bytes', 'changeBytes', 'count'],
   ['slots recovered', 'slotsRecovered', 'count'],
   ['no-ops', 'noOps', 'count'],
 ];
@@ -226,7 +226,7 @@ function electionGroups(runA: RunInFigures, runB: RunInFigures): FiguresGroup[] 
         row('detection', ({ detectionMs }) => detectionMs, 'detection'),
         row('campaign', ({ campaignMs }) => campaignMs, 'campaign'),
         row('first commit', ({ firstCommitMs }) => firstCommitMs, 'firstCommit'),
-        row('clients waited', ({ downtimeMs }) => downtimeMs, 'downtime'),
+        row('client downtime', ({ downtimeMs }) => downtimeMs, 'downtime'),
       ],
     };
   });
@@ -236,7 +236,7 @@ const OUTCOMES: [OperationFigures['outcome'], string][] = [
   ['ok', 'acknowledged'],
   ['fail', 'failed'],
   ['unknown', 'unknown'],
-  ['open', 'never ended'],
+  ['open', 'never completed'],
 ];
 
 function operationRows(a: RunInFigures, b: RunInFigures): FiguresRow[] {

@@ -22,7 +22,7 @@ const isEmpty = computed(
   <section
     v-if="ending.isOver && !isEmpty"
     class="flex min-h-8 shrink-0 flex-wrap items-center gap-x-3 gap-y-1 border-b border-line bg-s1 px-3 py-1 text-small"
-    aria-label="How the run went"
+    aria-label="Run summary"
     data-testid="ending"
   >
     <VerdictNote v-if="ending.verdict" :verdict="ending.verdict" class="max-w-120" />
@@ -30,7 +30,7 @@ const isEmpty = computed(
       v-if="checks.violations > 0"
       type="button"
       class="chip font-semibold text-violation"
-      title="What is wrong, and what shows it"
+      title="Show the violations and their evidence"
       @click="runCommand('go.checks')"
     >
       {{ counted(checks.violations, 'finding') }}

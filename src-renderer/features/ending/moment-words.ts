@@ -45,13 +45,13 @@ export function toldMoments(
     told.push({
       atNs: leaderLost.atNs,
       text: lost(leaderLost.leader),
-      more: `From then on nobody could ${words.toCommit}`,
+      more: `From this point, no node could ${words.toCommit}`,
       ...item('election', leaderLost.election),
     });
   if (recovered) {
-    const elected = `${recovered.elected ?? 'another'} leads`;
+    const elected = `${recovered.elected ?? 'another node'} is leader`;
     const commit = recovered.elected === null ? words.nextCommit : `${words.nextCommit}, ${elected}`;
-    const ways = { commit, election: elected, quorum: 'quorum again' } as const;
+    const ways = { commit, election: elected, quorum: 'quorum restored' } as const;
     told.push({
       atNs: recovered.atNs,
       text: ways[recovered.by],
@@ -63,7 +63,7 @@ export function toldMoments(
     told.push({
       atNs: fromNs,
       text: `${lost(leader)}${others > 0 ? `, and ${others} more` : ''}`,
-      ...(others > 0 ? { more: 'All stand in Latency, as a table' } : {}),
+      ...(others > 0 ? { more: 'The table in the Latency view lists them all' } : {}),
       ...item('election', election),
     });
   }
@@ -71,15 +71,15 @@ export function toldMoments(
   if (unanswered && lastedNs >= UNANSWERED_NS_MIN) {
     told.push({
       atNs: unanswered.fromNs,
-      text: `clients waited ${elapsed(lastedNs)}`,
-      more: 'The longest time in which clients waited and none was answered',
+      text: `client downtime ${elapsed(lastedNs)}`,
+      more: 'The longest period in which clients were waiting and none got a response',
       ...item('operation', unanswered.operation),
     });
   }
   if (firstFinding) {
     const { atNs, event, rule, text } = firstFinding;
     told.push({
-      ...{ atNs, text: `first finding: “${ruleName(rule)}” is broken`, more: text, isWrong: true },
+      ...{ atNs, text: `first finding: “${ruleName(rule)}” violated`, more: text, isWrong: true },
       ...item('event', event),
     });
   }

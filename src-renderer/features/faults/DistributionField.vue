@@ -9,11 +9,11 @@ const model = defineModel<Distribution>({ required: true });
 const id = useId();
 
 const KINDS: Record<Distribution['kind'], string> = {
-  fixed: 'always',
-  uniform: 'evenly from',
-  normal: 'around',
+  fixed: 'fixed',
+  uniform: 'uniform from',
+  normal: 'normal, mean',
   pareto: 'long-tailed from',
-  wan: 'as between regions',
+  wan: 'WAN between regions',
 };
 const INITIAL: { [K in Distribution['kind']]: Extract<Distribution, { kind: K }> } = {
   fixed: { kind: 'fixed', ms: 200 },
@@ -56,8 +56,8 @@ function set(name: string, value: string | number): void {
 }
 const WORDS: Record<string, string> = {
   ms: 'milliseconds',
-  minMs: 'shortest, milliseconds',
-  maxMs: 'longest, milliseconds',
+  minMs: 'minimum, milliseconds',
+  maxMs: 'maximum, milliseconds',
   meanMs: 'mean, milliseconds',
   deviationMs: 'standard deviation, milliseconds',
   shape: 'shape of the tail',
@@ -72,7 +72,7 @@ const WORDS: Record<string, string> = {
         :id="id"
         class="field min-w-0"
         :value="model.kind"
-        :aria-label="`${label}: form`"
+        :aria-label="`${label}: distribution`"
         @change="setKind(($event.target as HTMLSelectElement).value)"
       >
         <option v-for="(words, kind) in KINDS" :key="kind" :value="kind">{{ words }}</option>

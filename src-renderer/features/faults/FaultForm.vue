@@ -43,13 +43,13 @@ const asked = computed(() => ('fault' in draft.value ? draft.value.fault : draft
 /** Why the form cannot be submitted at all, or null. */
 const obstacle = computed(() => {
   if (control.ready !== true)
-    return control.ready === false ? 'No cluster runs.' : `Not now: ${control.ready}`;
+    return control.ready === false ? 'No cluster is running.' : `Unavailable: ${control.ready}`;
   return asked.value === undefined && 'flaw' in draft.value ? draft.value.flaw : null;
 });
 /** Why the lab will reject the fault, as far as the window can predict, or null. */
 const flaw = computed(() => {
   if ('flaw' in draft.value) return draft.value.flaw;
-  if (seconds.value !== '' && !(seconds.value > 0)) return 'A fault lasts more than 0 s.';
+  if (seconds.value !== '' && !(seconds.value > 0)) return 'The duration must be greater than 0 s.';
   return faults.conflict(draft.value.fault) ?? null;
 });
 
@@ -87,7 +87,7 @@ async function begin(): Promise<void> {
             placeholder="∞"
             :aria-describedby="`${type}-length-unit`"
           />
-          <span :id="`${type}-length-unit`" class="text-t2">s; empty: until you end it</span>
+          <span :id="`${type}-length-unit`" class="text-t2">s (empty: until you end it)</span>
         </div>
       </template>
     </div>
@@ -97,7 +97,7 @@ async function begin(): Promise<void> {
         class="button button-fault shrink-0"
         :aria-disabled="obstacle !== null || busy || undefined"
       >
-        {{ busy ? 'Beginning…' : entry.title }}
+        {{ busy ? 'Injecting…' : entry.title }}
       </button>
       <p
         v-if="refusal ?? obstacle ?? flaw"

@@ -37,7 +37,7 @@ function left(fault: ActiveFault): string {
         type="button"
         class="button button-bare !min-h-6 self-center text-t2"
         :aria-label="`End ${faultTitle(fault)}`"
-        title="End it"
+        title="End this fault"
         @click="store.end(fault.id).catch(() => undefined)"
       >
         <X class="size-3.5" aria-hidden="true" />

@@ -20,8 +20,8 @@ const why = computed(() =>
   finding.value === null ? 'Frozen.' : `Frozen at a finding: ${ruleName(finding.value.rule)}.`,
 );
 const waiting = computed(() => {
-  const still = finding.value === null ? 'Every clock stands still. ' : '';
-  return `${still}${held.total === 0 ? 'Nothing waits.' : `${counted(held.total, 'message')} waiting.`}`;
+  const still = finding.value === null ? 'All clocks are stopped. ' : '';
+  return `${still}${held.total === 0 ? 'No messages are waiting.' : `${counted(held.total, 'message')} waiting.`}`;
 });
 </script>
 
@@ -34,8 +34,8 @@ const waiting = computed(() => {
   >
     <Snowflake class="size-4 text-fault" :stroke-width="1.5" aria-hidden="true" />
     <span><strong class="font-semibold">{{ why }}</strong> {{ waiting }}</span>
-    <CommandButton v-if="finding" command="go.checks" hide-key class="!min-h-6">What was found</CommandButton>
+    <CommandButton v-if="finding" command="go.checks" hide-key class="!min-h-6">Show finding</CommandButton>
     <CommandButton command="held.step" class="!min-h-6">Step</CommandButton>
-    <CommandButton command="held.freeze" class="!min-h-6">Go on</CommandButton>
+    <CommandButton command="held.freeze" class="!min-h-6">Resume</CommandButton>
   </div>
 </template>

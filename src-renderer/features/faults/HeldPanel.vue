@@ -47,9 +47,9 @@ watch(
 watch(isAimedAt, () => closeUp.start());
 
 const WAYS: { how: ReleaseHow; word: string; does: string }[] = [
-  { how: 'deliver', word: 'Deliver', does: 'It passes now' },
-  { how: 'drop', word: 'Drop', does: 'It never comes' },
-  { how: 'twice', word: 'Double', does: 'It passes now, and a copy goes on waiting' },
+  { how: 'deliver', word: 'Deliver', does: 'Deliver this message now' },
+  { how: 'drop', word: 'Drop', does: 'Discard this message' },
+  { how: 'twice', word: 'Duplicate', does: 'Deliver this message now and keep holding a copy' },
 ];
 function waysFor({ isFolded }: HeldRow): typeof WAYS {
   return isFolded ? WAYS.filter(({ how }) => how !== 'twice') : WAYS;
@@ -73,7 +73,7 @@ function waited(rows: readonly HeldRow[]): string {
  */
 function effectOf({ messages: [message], detail, goneMs }: HeldRow): string {
   const to = displayed.nodes.find(({ id }) => id === message?.to);
-  if (goneMs !== undefined) return 'held no more';
+  if (goneMs !== undefined) return 'no longer held';
   if (detail === undefined || to === undefined) return message?.type ?? '';
   return wouldDo(detail, to, run.protocol);
 }
@@ -100,7 +100,7 @@ function toggle(link: string): void {
       <CommandButton command="held.deliver-all" hide-key>Deliver all</CommandButton>
       <CommandButton command="held.drop-all" hide-key>Drop all</CommandButton>
     </div>
-    <p class="mb-1 text-t2">What each does once it is delivered; new links come last:</p>
+    <p class="mb-1 text-t2">What each message does when delivered (newest links last):</p>
     <div
       ref="list"
       data-testid="held"
@@ -120,7 +120,7 @@ function toggle(link: string): void {
             :aria-expanded="held.unfolded.has(link)"
             @click="toggle(link)"
           >
-            {{ held.unfolded.has(link) ? 'Fold heartbeats' : 'Each heartbeat' }}
+            {{ held.unfolded.has(link) ? 'Collapse heartbeats' : 'Expand heartbeats' }}
           </button>
         </h3>
         <ol>
@@ -141,7 +141,10 @@ function toggle(link: string): void {
               @click="selection.select('message', row.messages[0]?.id ?? '')"
             >
               {{ effectOf(row) }}
-              <span v-if="row.messages[0]?.id === next" class="badge ml-1" title="Step delivers this one"
+              <span
+                v-if="row.messages[0]?.id === next"
+                class="badge ml-1"
+                title="Step delivers this message next"
                 >oldest</span
               >
             </button>
@@ -166,7 +169,7 @@ function toggle(link: string): void {
       </section>
     </div>
     <p v-if="held.total > held.named.length" class="mt-1 text-t2" data-testid="held-behind">
-      and {{ count(held.total - held.named.length) }} more behind them
+      and {{ count(held.total - held.named.length) }} more
     </p>
   </InspectorSection>
 </template>

@@ -35,7 +35,7 @@ const groups = computed(() => {
     (one) => `${fullTitle(one)} ${one.group} ${one.does}`,
   );
   // Search results are sorted by relevance. Without a query, faults are listed by group.
-  if (query.value.trim() !== '') return [{ name: 'Found', entries: found }];
+  if (query.value.trim() !== '') return [{ name: 'Results', entries: found }];
   return FAULT_GROUPS.map((name) => ({ name, entries: found.filter((one) => one.group === name) }));
 });
 
@@ -92,10 +92,10 @@ function setNode(node: string): void {
     <template #description>
       <template v-if="entry">
         <button type="button" class="cursor-pointer text-accent hover:underline" @click="back">
-          Another fault
+          Choose another fault
         </button>
       </template>
-      <template v-else>What is done, then to whom.</template>
+      <template v-else>Choose a fault, then its target.</template>
     </template>
     <ListboxRoot v-if="!entry" :model-value="''" selection-behavior="replace" @update:model-value="choose">
       <ListboxFilter

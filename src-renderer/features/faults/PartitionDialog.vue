@@ -76,7 +76,7 @@ async function divide(): Promise<void> {
     @close="faults.partitionOpen = false"
   >
     <template #description>
-      Nodes can also be dragged apart in the Cluster view. <AboutFault type="partition" />
+      You can also drag nodes apart in the Cluster view. <AboutFault type="partition" />
     </template>
     <form class="grid gap-3" @submit.prevent="divide">
       <div class="flex flex-wrap gap-1" role="radiogroup" aria-label="Shape">
@@ -122,7 +122,7 @@ async function divide(): Promise<void> {
         <span class="text-t2">{{
           preset === 'bridge' ? 'bridge' : preset === 'halves' ? 'with' : 'node'
         }}</span>
-        <select v-model="pivot" class="field mono" aria-label="The node it turns on">
+        <select v-model="pivot" class="field mono" aria-label="Node that the partition is built around">
           <option v-for="node in faults.nodes" :key="node" :value="node">
             {{ node }}{{ cluster.leader?.id === node ? ', the leader' : '' }}
           </option>
@@ -131,11 +131,11 @@ async function divide(): Promise<void> {
       <p data-testid="cut-sentence">
         {{
           cut.links.length === 0 && replaces
-            ? 'All together again.'
+            ? 'All nodes will be reconnected.'
             : cutSentence(cut, faults.nodes, faults.voters)
         }}
         <span v-if="cut.links.length > 0" class="text-t2">{{ targetWords(cut.links) }}.</span>
-        <span v-if="replaces" class="text-t2"> The partition that acts now ends.</span>
+        <span v-if="replaces" class="text-t2"> The current partition will end.</span>
       </p>
       <p v-if="refusal" class="text-fault" role="alert">{{ refusal }}</p>
       <div class="flex justify-end gap-2">
@@ -145,7 +145,7 @@ async function divide(): Promise<void> {
           class="button button-fault"
           :disabled="busy || control.ready !== true || (cut.links.length === 0 && !replaces)"
         >
-          {{ cut.links.length === 0 && replaces ? 'Join' : 'Partition' }}
+          {{ cut.links.length === 0 && replaces ? 'Reconnect' : 'Partition' }}
         </button>
       </div>
     </form>

@@ -24,8 +24,8 @@ const sentence = computed(() => {
   const node = faults.dragged?.node;
   const cut = faults.cutAfter;
   if (!cut)
-    return over.value ? `${node} is there already.` : `Let go of ${node} over a group, or over another node.`;
-  if (cut.links.length === 0) return 'All together again: the partition ends.';
+    return over.value ? `${node} is already in this group.` : `Drop ${node} on a group or on another node.`;
+  if (cut.links.length === 0) return 'Reconnects all nodes and ends the partition.';
   return `${groupWords(faults.groupsAfter ?? [])}. ${cutSentence(cut, faults.nodes, faults.voters)}`;
 });
 const ZONE = 'grid min-w-24 flex-1 place-items-center rounded border border-dashed px-2 text-center';

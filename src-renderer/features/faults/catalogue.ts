@@ -41,7 +41,7 @@ const share = (label: string, value: number): FaultField => ({ kind: 'share', na
 const nth: FaultField = {
   kind: 'number',
   name: 'nth',
-  label: 'the time',
+  label: 'occurrence',
   unit: '',
   value: null,
   optional: true,
@@ -69,79 +69,105 @@ const [ofProcess, ofClock, ofDisk, ofMessages, ofConnections] = FAULT_GROUPS.map
 ];
 
 export const FAULT_CATALOGUE: readonly FaultEntry[] = [
-  ofProcess('kill', 'Kill', 'Alt+K', 'SIGKILL, now or at a point of its work.', {
+  ofProcess('kill', 'Kill', 'Alt+K', 'Sends SIGKILL, now or at a chosen point in the node’s work.', {
     fields: [
       { kind: 'choice', name: 'point', label: 'at', none: 'now', choices: DEATH_POINTS },
-      { ...nth, label: 'the time it comes there' },
+      { ...nth, label: 'on occurrence' },
     ],
   }),
-  ofProcess('stop', 'Stop', 'Alt+Q', 'Ends in order: writes what it has, says goodbye.'),
-  ofProcess('pause', 'Pause', 'Alt+Z', 'Stands still with everything it holds (SIGSTOP).'),
+  ofProcess(
+    'stop',
+    'Stop',
+    'Alt+Q',
+    'Shuts the node down gracefully, after it has written its pending data.',
+  ),
+  ofProcess('pause', 'Pause', 'Alt+Z', 'Suspends the process with its state intact (SIGSTOP).'),
   ofProcess(
     'cpu-stall',
-    'Stall the processor',
+    'Stall the CPU',
     'Alt+B',
-    'Its thread is busy with nothing, again and again.',
+    'Periodically blocks the node’s thread with a busy loop.',
     {
       fields: [number('busyMs', 'busy for', 'ms', 200), number('everyMs', 'every', 'ms', 1_000)],
     },
   ),
-  ofProcess('slow-apply', 'Stop applying', 'Alt+A', 'Its state machine takes in nothing new.'),
+  ofProcess('slow-apply', 'Stop applying', 'Alt+A', 'The state machine stops applying new entries.'),
 
-  ofClock('clock-step', 'Step', 'Alt+Shift+J', 'Its clock jumps, forward or back.', {
+  ofClock('clock-step', 'Step', 'Alt+Shift+J', 'The clock jumps forwards or backwards.', {
     fields: [number('byMs', 'by', 'ms', 5_000)],
   }),
-  ofClock('clock-drift', 'Drift', 'Alt+Shift+D', 'Its clock runs too fast or too slow.', {
-    fields: [number('rate', 'at', '× real time', 2)],
+  ofClock('clock-drift', 'Drift', 'Alt+Shift+D', 'The clock runs too fast or too slow.', {
+    fields: [number('rate', 'speed', '× real time', 2)],
   }),
-  ofClock('clock-strobe', 'Strobe', 'Alt+Shift+B', 'Its clock jumps to and fro.', {
+  ofClock('clock-strobe', 'Strobe', 'Alt+Shift+B', 'The clock jumps back and forth.', {
     fields: [number('byMs', 'by', 'ms', 200), number('everyMs', 'every', 'ms', 100)],
   }),
-  ofClock('clock-freeze', 'Freeze', 'Alt+Shift+F', 'Its clock stands still.'),
+  ofClock('clock-freeze', 'Freeze', 'Alt+Shift+F', 'The clock stops.'),
 
   ofDisk('slow-disk', 'Slow writes', 'Alt+Shift+W', 'Every write takes longer.', {
-    fields: [{ kind: 'distribution', name: 'write', label: 'longer by', value: { kind: 'fixed', ms: 100 } }],
+    fields: [
+      { kind: 'distribution', name: 'write', label: 'extra delay', value: { kind: 'fixed', ms: 100 } },
+    ],
   }),
-  ofDisk('failing-sync', 'Fail a sync', 'Alt+Shift+S', 'A sync fails, and the process ends with it.', {
-    fields: [{ ...nth, label: 'the sync from now' }],
+  ofDisk('failing-sync', 'Fail an fsync', 'Alt+Shift+S', 'An fsync fails, and the process exits.', {
+    fields: [{ ...nth, label: 'nth fsync from now' }],
   }),
-  ofDisk('full-disk', 'Fill the disk', 'Alt+Shift+U', 'Only so much more can be written.', {
+  ofDisk('full-disk', 'Fill the disk', 'Alt+Shift+U', 'Limits how many more bytes the node can write.', {
     fields: [number('bytesLeft', 'bytes left', '', 0)],
   }),
   ofDisk(
     'lying-disk',
-    'Lie about syncs',
+    'Lie about fsync',
     'Alt+Shift+Y',
-    'Says synced what is not: a loss of power takes it away.',
+    'The disk reports data as synced when it is not, so a power loss destroys it.',
   ),
-  ofDisk('power-loss', 'Lose power', 'Alt+Shift+P', 'Dies after a write; what was not synced is gone.', {
-    fields: [
-      { kind: 'share', name: 'kept', label: 'of the unsynced, stays', value: null, optional: true },
-      { ...nth, label: 'the write from now' },
-    ],
-  }),
-  ofDisk('bit-rot', 'Flip a bit', 'Alt+Shift+R', 'Killed; while it is down a bit of its log flips.', {
-    fields: [
-      {
-        kind: 'choice',
-        name: 'file',
-        label: 'in',
-        none: 'its log',
-        choices: ['log', 'wal', 'state', 'snapshot'],
-      },
-      { kind: 'number', name: 'seed', label: 'place, by seed', unit: '', value: null, optional: true },
-    ],
-  }),
+  ofDisk(
+    'power-loss',
+    'Lose power',
+    'Alt+Shift+P',
+    'The node dies after a write and loses data that was not synced.',
+    {
+      fields: [
+        { kind: 'share', name: 'kept', label: 'unsynced data kept', value: null, optional: true },
+        { ...nth, label: 'nth write from now' },
+      ],
+    },
+  ),
+  ofDisk(
+    'bit-rot',
+    'Flip a bit',
+    'Alt+Shift+R',
+    'Kills the node and flips a bit in its log while it is down.',
+    {
+      fields: [
+        {
+          kind: 'choice',
+          name: 'file',
+          label: 'in',
+          none: 'its log',
+          choices: ['log', 'wal', 'state', 'snapshot'],
+        },
+        {
+          kind: 'number',
+          name: 'seed',
+          label: 'seed for the position',
+          unit: '',
+          value: null,
+          optional: true,
+        },
+      ],
+    },
+  ),
   ofDisk(
     'stale-disk',
     'Restore an old copy',
     'Alt+Shift+C',
-    'Killed; it comes back on the last copy of its disk.',
+    'Kills the node. It restarts from the last backup of its disk.',
   ),
-  ofDisk('wiped-disk', 'Wipe the disk', 'Alt+Shift+E', 'Killed; it comes back with nothing.'),
+  ofDisk('wiped-disk', 'Wipe the disk', 'Alt+Shift+E', 'Kills the node. It restarts with an empty disk.'),
 
-  ofMessages('partition', 'Cut', 'Alt+C', 'Nothing passes.'),
-  ofMessages('delay', 'Delay', 'Alt+D', 'Messages come later.', {
+  ofMessages('partition', 'Cut', 'Alt+C', 'Blocks all messages.'),
+  ofMessages('delay', 'Delay', 'Alt+D', 'Messages arrive late.', {
     fields: [
       {
         kind: 'distribution',
@@ -152,54 +178,62 @@ export const FAULT_CATALOGUE: readonly FaultEntry[] = [
     ],
     byType: true,
   }),
-  ofMessages('loss', 'Lose', 'Alt+L', 'Some messages never come.', {
-    fields: [share('of', 0.2)],
+  ofMessages('loss', 'Lose', 'Alt+L', 'Some messages never arrive.', {
+    fields: [share('share of messages', 0.2)],
     byType: true,
   }),
-  ofMessages('duplicate', 'Double', 'Alt+U', 'Some messages come twice.', {
-    fields: [share('of', 0.2)],
+  ofMessages('duplicate', 'Duplicate', 'Alt+U', 'Some messages arrive twice.', {
+    fields: [share('share of messages', 0.2)],
     byType: true,
   }),
-  ofMessages('reorder', 'Reorder', 'Alt+O', 'Some messages wait, and later ones pass them.', {
-    fields: [share('of', 0.3), number('byMs', 'waiting', 'ms', 200)],
+  ofMessages('reorder', 'Reorder', 'Alt+O', 'Some messages are delayed, so later ones overtake them.', {
+    fields: [share('share of messages', 0.3), number('byMs', 'delayed by', 'ms', 200)],
     byType: true,
   }),
-  ofMessages('rate', 'Limit the rate', 'Alt+R', 'No more bytes a second than this.', {
+  ofMessages('rate', 'Limit the rate', 'Alt+R', 'Limits the bandwidth, in bytes per second.', {
     fields: [number('bytesPerSecond', 'to', 'bytes/s', 2_000)],
   }),
-  ofMessages('clog', 'Clog', 'Alt+G', 'Nothing passes until it ends; then everything does, in order.', {
+  ofMessages('clog', 'Clog', 'Alt+G', 'Queues messages until the fault ends, then delivers them in order.', {
     byType: true,
   }),
-  ofMessages('replay', 'Replay', 'Alt+Y', 'Old messages come again, much later.', {
-    fields: [share('of', 0.1), number('afterMs', 'after', 'ms', 2_000)],
+  ofMessages('replay', 'Replay', 'Alt+Y', 'Old messages are delivered again, much later.', {
+    fields: [share('share of messages', 0.1), number('afterMs', 'after', 'ms', 2_000)],
     byType: true,
   }),
-  ofMessages('hold', 'Hold', 'Alt+H', 'Each waits until you deliver, drop or double it.', { byType: true }),
+  ofMessages('hold', 'Hold', 'Alt+H', 'Holds each message until you deliver, drop or duplicate it.', {
+    byType: true,
+  }),
 
   ofConnections(
     'corrupt',
     'Corrupt',
     'Alt+X',
-    'A bit flips on the way; the receiver must refuse the frame.',
+    'Flips a bit in transit. The receiver must reject the frame.',
     {
-      fields: [share('of the frames', 0.05)],
+      fields: [share('share of frames', 0.05)],
     },
   ),
-  ofConnections('reset', 'Reset', 'Alt+T', 'The connection breaks, again and again.', {
+  ofConnections('reset', 'Reset', 'Alt+T', 'Resets the connection repeatedly.', {
     fields: [number('everyMs', 'every', 'ms', 1_000)],
   }),
   ofConnections(
     'half-open',
     'Half-open',
     'Alt+E',
-    'The receiver has forgotten the connection; the sender does not know.',
+    'The receiver loses the connection, and the sender does not notice.',
   ),
-  ofConnections('slice', 'Slice', 'Alt+I', 'Bytes come in slices with gaps between them.', {
+  ofConnections('slice', 'Slice', 'Alt+I', 'Data arrives in small slices, with gaps between them.', {
     fields: [number('bytes', 'slices of', 'bytes', 16), number('gapMs', 'gaps of', 'ms', 5)],
   }),
-  ofConnections('slow-close', 'Close late', 'Alt+W', 'That the other end has closed is noticed late.', {
-    fields: [number('ms', 'by', 'ms', 3_000)],
-  }),
+  ofConnections(
+    'slow-close',
+    'Close late',
+    'Alt+W',
+    'A node notices late that its peer has closed the connection.',
+    {
+      fields: [number('ms', 'by', 'ms', 3_000)],
+    },
+  ),
 ];
 
 const BY_TYPE = new Map<string, FaultEntry>(FAULT_CATALOGUE.map((one) => [one.type, one]));

@@ -33,7 +33,7 @@ export function draftFault(
   const parsed = faultSchema.safeParse(asked);
   if (parsed.success) return { fault: parsed.data };
   const issue = parsed.error.issues[0];
-  const flaw = issue ? sentence(issue.message) : 'This is no fault that the lab knows.';
+  const flaw = issue ? sentence(issue.message) : 'These values do not describe a valid fault.';
   // Copy the values, because the form's reactive proxies cannot be sent to another process.
   return { flaw, asked: JSON.parse(JSON.stringify(asked)) as Fault };
 }

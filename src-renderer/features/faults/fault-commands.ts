@@ -27,7 +27,7 @@ export function faultCommands(): CommandDefinition[] {
     when: () => (control.ready === true ? (refuse() ?? true) : control.ready),
     run,
   });
-  const nothingHeld = (): string | null => (held.messages.length === 0 ? 'no message is held.' : null);
+  const nothingHeld = (): string | null => (held.messages.length === 0 ? 'no messages are held.' : null);
   const ofType = ({ type, title, key }: { type: FaultType; title: string; key: string }) =>
     command(`fault.${type}`, `${title}…`, [key], () => faults.ask(type));
 
@@ -44,31 +44,31 @@ export function faultCommands(): CommandDefinition[] {
       },
       () => {
         const node = selection.nodeId;
-        if (!node) return 'select a node first, with a key from 1 to 9.';
-        if (faults.nodes.length < 2) return `there is nobody but ${node}.`;
+        if (!node) return 'select a node first (keys 1 to 9).';
+        if (faults.nodes.length < 2) return `${node} is the only node.`;
         return faults.groups.some((group) => group.length === 1 && group[0] === node)
-          ? `${node} is isolated already.`
+          ? `${node} is already isolated.`
           : null;
       },
     ),
-    command('held.freeze', 'Freeze the cluster and go step by step, or let it go on', ['Shift+O'], () =>
+    command('held.freeze', 'Freeze or resume the cluster (step-by-step mode)', ['Shift+O'], () =>
       faults.setFrozen(!faults.frozen),
     ),
     command(
       'held.step',
-      'Step: deliver the message that has waited longest',
+      'Step: deliver the oldest held message',
       ['Shift+N'],
       () => held.step(),
       nothingHeld,
     ),
     command(
       'held.deliver-all',
-      'Deliver every held message',
+      'Deliver all held messages',
       [],
       () => held.releaseAll('deliver'),
       nothingHeld,
     ),
-    command('held.drop-all', 'Drop every held message', [], () => held.releaseAll('drop'), nothingHeld),
+    command('held.drop-all', 'Drop all held messages', [], () => held.releaseAll('drop'), nothingHeld),
     ...FAULT_CATALOGUE.map((entry) => ofType({ ...entry, title: fullTitle(entry) })),
   ];
 }

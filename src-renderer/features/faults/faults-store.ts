@@ -127,7 +127,9 @@ export const useFaultsStore = defineStore('faults', () => {
     const { node, over } = dragged.value ?? {};
     dragged.value = null;
     if (node !== undefined && over === null)
-      announcer.announce(`Nothing was cut: let go of ${node} over another node, or over a group below.`);
+      announcer.announce(
+        `No partition was created. Drop ${node} on another node or on one of the groups below.`,
+      );
     if (next) await divide(next).catch((cause: unknown) => control.show(cause));
   }
 

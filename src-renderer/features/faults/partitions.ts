@@ -22,18 +22,21 @@ export const PRESETS = ['groups', 'halves', 'majority-ring', 'bridge', 'isolate-
 export type Preset = (typeof PRESETS)[number];
 
 export const PRESET_WORDS: Record<Preset, { title: string; does: string }> = {
-  groups: { title: 'Groups', does: 'Each hears only its own group.' },
+  groups: { title: 'Groups', does: 'Nodes can communicate only within their own group.' },
   halves: {
     title: 'Halves',
-    does: 'A minority and a majority; the leader, if there is one, is in the minority.',
+    does: 'Splits the cluster into a minority and a majority. The leader, if there is one, is in the minority.',
   },
-  'majority-ring': { title: 'Majority ring', does: 'Every node hears a majority, and no two the same one.' },
+  'majority-ring': {
+    title: 'Majority ring',
+    does: 'Every node can reach a majority, but no two nodes reach the same majority.',
+  },
   bridge: {
     title: 'Bridge',
-    does: 'Two halves that hear each other only through one node, which hears everybody.',
+    does: 'Two halves are connected only through one node, which can reach all others.',
   },
-  'isolate-leader': { title: 'Isolate', does: 'One node hears nobody, and nobody hears it.' },
-  'one-way': { title: 'One way', does: 'One node is heard by nobody, but hears everybody.' },
+  'isolate-leader': { title: 'Isolate', does: 'One node can neither send nor receive messages.' },
+  'one-way': { title: 'One way', does: 'One node receives messages, but everything it sends is blocked.' },
 };
 
 /**
@@ -130,17 +133,17 @@ export function isWhole(groups: Groups): boolean {
 /** Describes the effect of a partition: how many links it blocks and which side keeps a quorum. */
 export function cutSentence(cut: Cut, nodes: readonly NodeId[], voters: readonly NodeId[]): string {
   const count = cut.links.length;
-  if (count === 0) return 'Cuts nothing.';
+  if (count === 0) return 'No links are blocked.';
   const needed = majorityOf(voters.length);
   const groups = groupsLeft(nodes, new Set(cut.links));
   const able = groups.find((group) => group.filter((node) => voters.includes(node)).length >= needed);
   const outcome =
     groups.length === 1
-      ? 'every node can still be reached through others'
+      ? 'all nodes are still connected indirectly'
       : able === undefined
         ? 'no side has a quorum'
-        : `${able.join(', ')} ${able.length === 1 ? 'keeps' : 'keep'} the quorum`;
-  return `Cuts ${count} ${count === 1 ? 'link' : 'links'}; ${outcome}.`;
+        : `${able.join(', ')} ${able.length === 1 ? 'keeps' : 'keep'} a quorum`;
+  return `Blocks ${count} ${count === 1 ? 'link' : 'links'}; ${outcome}.`;
 }
 
 /** Returns the sender and the receiver of a link. */

@@ -16,16 +16,16 @@ const run = useRunStore();
     :is-led="run.words.isLed"
   />
   <label v-if="!draft.simulated" class="flex items-center gap-2">
-    <span class="text-t2">Clients writing</span>
+    <span class="text-t2">Writing clients</span>
     <input v-model.number="draft.clients" class="field mono w-20" type="number" min="0" max="256" />
   </label>
   <label v-if="draft.simulated" class="flex min-h-7 cursor-pointer items-center gap-2">
     <input v-model="draft.keepFaults" type="checkbox" class="accent-(--accent)" />
-    What was still to be done to the cluster is done as well
+    Also perform the remaining faults and actions
   </label>
   <label class="flex min-h-7 cursor-pointer items-center gap-2">
     <input v-model="draft.otherLuck" type="checkbox" class="accent-(--accent)" />
-    Other luck: random choices differ from here on
+    Use a new random seed from here on
   </label>
   <p v-if="fork.problem" class="text-fault" role="alert">{{ fork.problem }}</p>
 </template>

@@ -22,7 +22,7 @@ export function forkCommands(): CommandDefinition[] {
       when: () => {
         if (!run.runId || !run.info || !VIEWS.has(view.name)) return false;
         if (importedFrom(run.info.options) !== undefined)
-          return 'this run was imported, and nobody can go on from what its file leaves out.';
+          return 'an imported run cannot be forked, because its file does not contain the full cluster state.';
         if (connection.state === 'lost') return 'the connection to the lab is lost.';
         return true;
       },

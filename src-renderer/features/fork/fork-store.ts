@@ -119,7 +119,7 @@ function problemOf({ timers, clients }: ForkDraft, isLed: boolean): string | nul
   const problem = timersProblem(timers, isLed);
   if (problem !== null) return problem;
   if (!Number.isInteger(clients) || clients < 0 || clients > CLIENTS_MAX)
-    return `A workload has 0 to ${CLIENTS_MAX} clients.`;
+    return `The number of clients must be between 0 and ${CLIENTS_MAX}.`;
   return null;
 }
 
