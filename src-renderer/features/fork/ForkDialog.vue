@@ -6,7 +6,7 @@ import { formatMoment } from '../../wording/time.ts';
 import { useForkStore } from './fork-store.ts';
 import ForkChoices from './ForkChoices.vue';
 
-/** What a fork brings back and what it cannot; once it is made, what came of it. */
+/** The fork dialog. It lists what a fork can and cannot restore, and afterwards shows the result. */
 const fork = useForkStore();
 const run = useRunStore();
 const draft = computed(() => fork.draft);

@@ -5,7 +5,7 @@ import { useRunsStore } from '../../stores/runs.ts';
 import { formatMoment } from '../../wording/time.ts';
 import { usePlaceStore } from '../places/place-store.ts';
 
-/** Whence a run was forked, and the way there. */
+/** Shows which run this one was forked from, with a link to the fork point. */
 const props = defineProps<{ from: ForkedFrom }>();
 const runs = useRunsStore();
 const place = usePlaceStore();

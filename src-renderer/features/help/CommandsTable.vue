@@ -7,7 +7,10 @@ import { COMMAND_GROUPS, listedCommands } from '../../commands/registry.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useSettingsStore } from '../../stores/settings.ts';
 
-/** Every command with its keys. "Change" takes the next key pressed; a key that meant another command is taken from it. */
+/**
+ * Lists all commands with their shortcuts. "Change" binds the next key that is pressed, and unbinds it from
+ * any other command.
+ */
 const settings = useSettingsStore();
 const announcer = useAnnouncer();
 const waiting = ref<string | null>(null);

@@ -3,10 +3,13 @@ import MarkdownIt from 'markdown-it';
 import { onMounted, useTemplateRef, watch } from 'vue';
 import { headingId } from './sections.ts';
 
-/** A page of documentation. HTML inside the Markdown stays text; links between pages stay in the window, others open outside. */
+/**
+ * Renders a Help page. HTML in the Markdown is shown as text. Links to other pages open in the window, and
+ * other links open externally.
+ */
 const props = defineProps<{
   markdown: string;
-  /** The heading to be shown, as links name it: `clock-step`. */
+  /** The anchor of the heading to scroll to, such as `clock-step`. */
   section?: string | undefined;
 }>();
 const emit = defineEmits<{ page: [name: string, section?: string] }>();
@@ -20,7 +23,7 @@ function render(): void {
     link.setAttribute('rel', 'noreferrer');
   }
   for (const heading of parsed.querySelectorAll('h1, h2, h3')) heading.id = headingId(heading.textContent);
-  // What a row of a table tells of can be shown like a section.
+  // Give an id to the bold term that starts a table row, so that links can target it like a heading.
   for (const name of parsed.querySelectorAll('td:first-child > strong:first-child')) {
     const id = headingId(name.textContent);
     if (!parsed.getElementById(id)) name.id = id;
@@ -33,7 +36,7 @@ function showSection(): void {
   const heading = root.value?.querySelector<HTMLElement>(`#${CSS.escape(props.section)}`);
   if (!heading) return;
   heading.scrollIntoView({ block: 'start' });
-  // People who read by keyboard or by ear go on from here.
+  // Move the focus too, so that keyboard and screen reader users continue from this heading.
   heading.tabIndex = -1;
   heading.focus({ preventScroll: true });
 }

@@ -7,16 +7,16 @@ import { sentenceOf } from '../../wording/figures.ts';
 import { findSections, indexSections, type HelpHit, type HelpIndex } from './search-index.ts';
 import { sectionsOf } from './sections.ts';
 
-/** The texts of licences have every word there is. */
+/** The licences page is not indexed, because it would match almost every query. */
 const UNSEARCHED = 'licences';
 
-/** The pages of the documentation, and what stands in them. */
+/** The list of Help pages and their search index. */
 export const useHelpStore = ofTheWindow(
   defineStore('help', () => {
     const bridge = useBridge();
     const pages = shallowRef<readonly HelpPageSummary[]>([]);
     const error = ref<string | null>(null);
-    /** Null until somebody searches. */
+    /** Null until the first search. */
     const index = shallowRef<HelpIndex | null>(null);
     const listed = bridge
       .call('listHelp', {})
@@ -27,7 +27,7 @@ export const useHelpStore = ofTheWindow(
         error.value = sentenceOf(cause);
       });
 
-    /** Reads every page once. */
+    /** Loads all pages and builds the search index, unless it already exists. */
     async function prepare(): Promise<void> {
       if (index.value !== null) return;
       await listed;

@@ -1,16 +1,16 @@
-/** The full text of the manual, section by section, as the search in Help asks it. Pure. */
+/** The full-text search index of the manual, with one document per section. */
 import MiniSearch from 'minisearch';
 import type { HelpSection } from './sections.ts';
 
 export type HelpIndex = MiniSearch<HelpSection>;
 
 export interface HelpHit extends HelpSection {
-  /** Its beginning, or the text around the first word that was found. */
+  /** An excerpt: the start of the section, or the text around the first match. */
   readonly around: string;
 }
 
 const AROUND_CHARS = 140;
-/** Words of the manual, each with others that people look for. */
+/** Synonyms. A section that contains a word is also indexed under the words listed for it. */
 const ALSO: ReadonlyMap<string, readonly string[]> = new Map([
   ['undo', ['remove', 'cancel', 'revert', 'repair', 'fix', 'restore', 'heal']],
   ['heal', ['repair', 'fix', 'whole']],
@@ -28,10 +28,13 @@ const ALSO: ReadonlyMap<string, readonly string[]> = new Map([
   ['traces', ['recordings', 'recorded', 'files']],
   ['kept', ['stored', 'saved', 'location', 'path', 'data', 'directory']],
 ]);
-/** They are for who builds the lab or tools for its traces, and speak of everything. */
+/**
+ * Pages for developers of the lab or of trace tools. They mention nearly every topic, so they are ranked
+ * lower.
+ */
 const FOR_BUILDERS: ReadonlySet<string> = new Set(['architecture', 'extending', 'trace-format', 'papers']);
 const BUILDERS_WEIGHT = 0.1;
-/** Words that are in every section, and in questions as people ask them. */
+/** Stop words, which appear in most sections and in most questions. */
 const COMMON = new Set(
   'a an and are as at be by can do does for from how i in is it my of on or seconds so some that the there this to was what when where which who why with'.split(
     ' ',
@@ -61,12 +64,12 @@ export function indexSections(sections: readonly HelpSection[]): HelpIndex {
       combineWith: 'AND',
     },
   });
-  // A page may have two headings of one name: the first is where links lead.
+  // If a page has two headings with the same id, index the first one, because links lead there.
   index.addAll([...new Map(sections.toReversed().map((section) => [section.id, section])).values()]);
   return index;
 }
 
-/** Sections that have every word come first, then those that have some. */
+/** Searches the manual. Sections that contain all words come first, then those that contain some. */
 export function findSections(index: HelpIndex, typed: string, max: number): HelpHit[] {
   if (typed.trim() === '') return [];
   const all = index.search(typed);
@@ -78,7 +81,10 @@ export function findSections(index: HelpIndex, typed: string, max: number): Help
   });
 }
 
-/** A section begins with what it says; only where no word is found there the excerpt is from further down. */
+/**
+ * Returns an excerpt. It is the start of the section, which usually summarizes it, unless the first match is
+ * further down.
+ */
 function around(text: string, words: readonly string[]): string {
   const lower = text.toLowerCase();
   const places = words.map((word) => lower.indexOf(word)).filter((at) => at >= 0);

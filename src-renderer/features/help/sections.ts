@@ -1,8 +1,8 @@
-/** Pages of documentation as their sections, each with its heading and its plain text. */
+/** Splits Help pages into sections, each with its heading and plain text. */
 import type { HelpPageSummary } from '../../../src-main/api/index.ts';
 
 export interface HelpSection {
-  /** `faults#clock-step`; the page alone for what stands before its first heading. */
+  /** For example `faults#clock-step`, or just the page name for the text before the first heading. */
   readonly id: string;
   readonly page: string;
   readonly pageTitle: string;
@@ -11,7 +11,7 @@ export interface HelpSection {
   readonly text: string;
 }
 
-/** `Clock step` is `clock-step`, as everywhere where Markdown is shown. */
+/** Converts a heading to its usual Markdown anchor: `Clock step` becomes `clock-step`. */
 export function headingId(title: string): string {
   return title
     .toLowerCase()
@@ -56,7 +56,7 @@ export function sectionsOf(
   return sections;
 }
 
-/** Without the marks of Markdown. */
+/** Joins lines and strips their Markdown syntax. */
 function plain(lines: readonly string[]): string {
   return lines
     .join(' ')

@@ -14,7 +14,7 @@ import { momentOf, useMoments } from './moments.ts';
 import { useRunDistributions } from './run-distributions.ts';
 import { distributionSql } from './trace-sql.ts';
 
-/** How a run's latencies are distributed, with other runs and published curves laid over them. */
+/** The latency distribution of a run, optionally overlaid with other runs and published curves. */
 const props = defineProps<{ data: LatencyData | null; asTable: boolean; file: string; sqlOf: string }>();
 const run = useRunStore();
 const place = usePlaceStore();
@@ -22,9 +22,9 @@ const show = useMoments(() => props.data);
 
 const form = ref<'cdf' | 'histogram'>('cdf');
 const wanted = ref<Subject | null>(null);
-/** Where nobody leads there are operations alone. */
+/** Basic Paxos has no elections, so only operation latency is available. */
 const subjects = computed(() => (run.words.isLed ? SUBJECTS : SUBJECTS.slice(0, 1)));
-/** Where nobody writes there are elections alone. */
+/** The selected metric. It defaults to leaderless time if the run has no client operations. */
 const subject = computed<Subject>({
   get: () => {
     if (!run.words.isLed) return 'operation';
@@ -37,7 +37,7 @@ const series = useRunDistributions(
   () => subject.value,
 );
 const chart = useTemplateRef('chart');
-/** Of more curves the bands of confidence would hide each other. */
+/** With more curves than this, the confidence bands would hide each other. */
 const BANDS_MAX = 3;
 const drawn = computed(() =>
   series.value.map((one) => ({
@@ -46,7 +46,7 @@ const drawn = computed(() =>
     values: series.value.length > BANDS_MAX ? null : one.values,
   })),
 );
-/** One curve alone needs no name. */
+/** A single curve needs no legend. */
 const legend = computed(() =>
   (series.value.length > 1 ? series.value : []).map(({ name, colour, published }) => ({
     name,
@@ -68,7 +68,7 @@ const table = computed<ChartTable>(() => ({
   })),
 }));
 
-/** To the moment behind a value, in the run whose curve was pressed. */
+/** Navigates to the operation or election that took about `ms`, in the run whose curve was clicked. */
 async function choose(at: number, ms: number): Promise<void> {
   const chosen = series.value[at];
   if (!chosen || chosen.published) return;

@@ -11,7 +11,7 @@ import { formatMs } from '../../wording/time.ts';
 import type { LatencyData } from './latency-data.ts';
 import { useMoments } from './moments.ts';
 
-/** A run's latencies in seven numbers, each with the way to its moment. */
+/** The key metrics of a run. Each time value links to the operation or election behind it. */
 const props = defineProps<{ data: LatencyData | null }>();
 const run = useRunStore();
 const show = useMoments(() => props.data);

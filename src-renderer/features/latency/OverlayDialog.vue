@@ -6,7 +6,7 @@ import { useRunsStore } from '../../stores/runs.ts';
 import { counted, wallClock } from '../../wording/figures.ts';
 import { OVERLAID_MAX, useOverlayStore } from './overlay-store.ts';
 
-/** Which runs and published curves are laid over the open run. */
+/** The dialog for choosing the runs and published curves to overlay on the open run. */
 const overlay = useOverlayStore();
 const run = useRunStore();
 const runs = useRunsStore();

@@ -13,24 +13,24 @@ import { roundBuckets } from '../../drawing/ticks.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { sentenceOf } from '../../wording/figures.ts';
 
-/** All that the Latency view shows, of one look at the trace. */
+/** All the data that the Latency view shows, loaded from the trace in one pass. */
 export interface LatencyData {
   readonly endNs: number;
   readonly elections: readonly ElectionRow[];
   readonly leaderless: readonly LeaderlessRow[];
-  /** By proposer, where nobody leads; null elsewhere. */
+  /** The ballot counts per proposer in basic Paxos. Null for other protocols. */
   readonly ballots: readonly BallotCount[] | null;
   readonly faults: readonly FaultRow[];
   readonly buckets: readonly OperationBucket[];
-  /** The whole run as one bucket. */
+  /** One bucket that covers the whole run. */
   readonly whole: OperationBucket | null;
-  /** How many acknowledged operations took how long. */
+  /** The latency histogram of acknowledged operations. */
   readonly classes: QueryAnswer<'latencies'>['classes'];
 }
 
 const LIVE_MS = 600;
 const BUCKETS = 240;
-/** Shorter buckets hold too few operations for a p99. */
+/** Shorter buckets hold too few operations for a meaningful p99. */
 const BUCKET_NS_MIN = 20_000_000;
 
 export function useLatencyData(): { data: ShallowRef<LatencyData | null>; error: Ref<string | null> } {

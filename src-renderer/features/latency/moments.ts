@@ -11,7 +11,7 @@ import { useViewStore } from '../../stores/view.ts';
 import { sentenceOf } from '../../wording/figures.ts';
 import type { LatencyData } from './latency-data.ts';
 
-/** The election whose part took about so long. */
+/** Returns the election whose metric `part` is closest to `ms`. */
 function electionTaking(
   elections: readonly ElectionRow[],
   part: ElectionPart,
@@ -21,13 +21,16 @@ function electionTaking(
   return elections[nearest(values, ms)];
 }
 
-/** The stretch without a leader that lasted about so long. */
+/** Returns the leaderless period whose length is closest to `ms`. */
 function stretchTaking(leaderless: readonly LeaderlessRow[], ms: number): LeaderlessRow | undefined {
   const over = leaderless.filter(({ toNs }) => toNs !== null);
   return over[nearest(leaderlessTimes(over), ms)];
 }
 
-/** The place in another run where something took about so long; undefined for operations, which only the open run can look up. */
+/**
+ * Finds the location in another run at which a metric was closest to `ms`. Returns undefined for operation
+ * latency, which can be looked up only in the open run.
+ */
 export function momentOf(
   { elections, leaderless }: Pick<LatencyData, 'elections' | 'leaderless'>,
   subject: Subject,
@@ -44,7 +47,10 @@ export function momentOf(
   return election && { atNs: election.startedNs, select: `election:${election.number}` };
 }
 
-/** Leads from a latency of the open run to the moment behind it: the election or the operation that took about so long. */
+/**
+ * Returns a function that shows, in the Timeline, the election or operation of the open run that took about
+ * `ms`.
+ */
 export function useMoments(data: () => LatencyData | null): (subject: Subject, ms: number) => Promise<void> {
   const run = useRunStore();
   const cursor = useCursorStore();
@@ -57,7 +63,7 @@ export function useMoments(data: () => LatencyData | null): (subject: Subject, m
     const classes = data()?.classes ?? [];
     const ends = classes.map(({ toMs }) => toMs);
     const toNs = (ends[nearest(ends, ms)] ?? ms) * 1e6;
-    // A little wider than a class, whose end is rounded.
+    // Search slightly beyond the histogram bucket, because its upper bound is rounded.
     const { operation } = await run.query('operationTaking', { fromNs: toNs * 0.95, toNs: toNs * 1.001 });
     const { id, invokedNs, completedNs } = operation ?? {};
     if (id === undefined || invokedNs === undefined || invokedNs === null) return;

@@ -12,7 +12,7 @@ import { useBridge } from '../../stores/bridge.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { sentenceOf } from '../../wording/figures.ts';
 
-/** Another run, as far as its latencies go. */
+/** The latency data of another run that is overlaid on the open run. */
 export interface OverlaidRun {
   readonly runId: RunId;
   readonly title: string;
@@ -21,22 +21,22 @@ export interface OverlaidRun {
   readonly classes: QueryAnswer<'latencies'>['classes'];
 }
 
-/** As many as there are hues beside that of the open run. */
+/** The maximum number of overlays: one for each series colour that the open run does not use. */
 export const OVERLAID_MAX = 5;
 
-/** What is laid over the latencies of the open run: other runs, and curves that others have published. */
+/** The other runs and published curves that are overlaid on the latency distribution of the open run. */
 export const useOverlayStore = defineStore('overlay', () => {
   const bridge = useBridge();
   const run = useRunStore();
   const dialogOpen = ref(false);
   const runs = shallowRef<readonly OverlaidRun[]>([]);
   const published = shallowRef<readonly PublishedCurves[]>([]);
-  /** `election-latency/150-300`. */
+  /** The keys of the selected published curves, such as `election-latency/150-300`. */
   const curves = ref<string[]>([]);
   const error = ref<string | null>(null);
   const count = computed(() => runs.value.length + curves.value.length);
 
-  /** Opens the choice; rejects with a sentence when the curves cannot be had. */
+  /** Opens the overlay dialog. Rejects if the published curves cannot be loaded. */
   async function open(): Promise<void> {
     dialogOpen.value = true;
     if (published.value.length === 0) published.value = (await bridge.call('listPublished', {})).published;
@@ -55,7 +55,7 @@ export const useOverlayStore = defineStore('overlay', () => {
         queryTrace(bridge, runId, 'latencies', {}),
       ]);
       error.value = null;
-      // Pressed twice while it was being read.
+      // The run may have been clicked twice while it was loading.
       if (runs.value.some((other) => other.runId === runId)) return;
       runs.value = [...runs.value, { runId, title, elections, leaderless, classes }];
     } catch (cause) {
@@ -69,7 +69,7 @@ export const useOverlayStore = defineStore('overlay', () => {
       : [...curves.value, key];
   }
 
-  // A run is not laid over itself.
+  // When an overlaid run is opened, remove it from the overlays.
   watch(
     () => run.runId,
     (runId) => {

@@ -15,19 +15,19 @@ import type { LatencyData } from './latency-data.ts';
 import { useOverlayStore } from './overlay-store.ts';
 import type { OverlaidRun } from './overlay-store.ts';
 
-/** One curve of the chart, and what a table says of it. */
+/** One curve of the distribution chart, with the statistics for its table row. */
 export interface RunDistribution {
   readonly name: string;
   readonly colour: string;
   readonly curve: Curve;
   readonly published: boolean;
-  /** Where pressing it leads; null for the open run and for published curves. */
+  /** The overlaid run that a click on the curve opens. Null for the open run and for published curves. */
   readonly run: OverlaidRun | null;
-  /** Null where nobody says how many there were. */
+  /** The sample size. Null for published curves, where it is unknown. */
   readonly values: number | null;
   readonly p50: number | null;
   readonly p99: number | null;
-  /** From the open run; null for itself. */
+  /** The Kolmogorov–Smirnov distance from the open run's curve. Null for the open run itself. */
   readonly distance: number | null;
 }
 
@@ -48,7 +48,7 @@ function measured(of: Measured, subject: Subject): { curve: Curve; values: numbe
   return { curve: curveOfValues(values), values: values.length };
 }
 
-/** The open run first, then what is laid over it. */
+/** Computes the distribution of the open run, followed by those of the overlays. */
 export function useRunDistributions(
   data: () => LatencyData | null,
   subject: () => Subject,

@@ -1,4 +1,7 @@
-/** The queries behind the charts of a run, as anybody can ask them of its trace. A test holds their answers against what the charts draw. */
+/**
+ * The SQL queries that reproduce the charts of a run from its trace file. A test checks their results against
+ * the charts.
+ */
 import type { ElectionPart, Subject } from '../../components/charts/subjects.ts';
 
 export const ELECTIONS_SQL = `SELECT number, leader, term, elected_ns / 1e9 AS at_s,
@@ -14,7 +17,7 @@ const PARTS: Readonly<Record<ElectionPart, string>> = {
   downtime: 'downtime_ms',
 };
 
-/** Every value with the share of all values that is at most as large. */
+/** Returns a query for each value of a metric and its cumulative fraction. */
 export function distributionSql(subject: Subject): string {
   if (subject === 'operation')
     return `SELECT (completed_ns - invoked_ns) / 1e6 AS ms,
@@ -28,7 +31,7 @@ FROM leaderless WHERE to_ns IS NOT NULL ORDER BY ms`;
 FROM election WHERE previous_leader IS NOT NULL AND ${part} IS NOT NULL ORDER BY ms`;
 }
 
-/** Acknowledged operations by when they completed, in buckets of a width. */
+/** Returns a query for the throughput and latency of acknowledged operations, bucketed by completion time. */
 export function operationsSql(bucketNs: number): string {
   return `WITH took AS (
   SELECT completed_ns / ${bucketNs} AS bucket, (completed_ns - invoked_ns) / 1e6 AS ms

@@ -4,7 +4,7 @@ import ModalDialog from '../../components/ModalDialog.vue';
 import { useViewStore } from '../../stores/view.ts';
 import { usePlaceStore } from './place-store.ts';
 
-/** Takes a link that somebody was sent, where the system does not open it by itself. */
+/** A dialog for pasting a link, for systems that do not open `quorum-lab://` links automatically. */
 const view = useViewStore();
 const place = usePlaceStore();
 const text = ref('');

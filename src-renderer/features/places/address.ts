@@ -5,8 +5,8 @@ import { readPlace, usePlaceStore, writePlace } from './place-store.ts';
 const MIRROR_MS = 400;
 
 /**
- * Keeps the window's address equal to what it shows, goes where the address says on load and on back and forward, and follows
- * `quorum-lab://` links. Returns what ends it.
+ * Keeps the window's URL in sync with what it shows, navigates on load and on Back and Forward, and follows
+ * `quorum-lab://` links. Returns a function that stops all this.
  */
 export function mirrorAddress(): () => void {
   const place = usePlaceStore();
@@ -19,7 +19,7 @@ export function mirrorAddress(): () => void {
     else window.history.replaceState(null, '', url);
   }
 
-  /** Soon, and while much moves not more often; an address that is just being obeyed is left as it is until then. */
+  /** Schedules a throttled URL update. It is postponed while a navigation is in progress. */
   function mirror(): void {
     timer ??= setTimeout(() => {
       timer = undefined;

@@ -5,7 +5,7 @@ import { useViewStore } from '../../stores/view.ts';
 import { copyLink } from './copy-link.ts';
 import { usePlaceStore } from './place-store.ts';
 
-/** Links to what is shown, and from elsewhere. */
+/** Returns the commands that copy and open links. */
 export function linkCommands(): CommandDefinition[] {
   const run = useRunStore();
   const view = useViewStore();

@@ -18,7 +18,7 @@ export interface Place extends RunPlace {
   view: string | null;
 }
 
-/** `?run=…&view=…&at=…&select=…`, and what else a link may say. */
+/** Parses a location from a query string such as `?run=…&view=…&at=…&select=…`. */
 export function readPlace(search: string): Place {
   const query = new URLSearchParams(search);
   return { runId: query.get('run'), view: query.get('view'), ...takePlace(query) };
@@ -32,7 +32,10 @@ export function writePlace(place: Place): string {
   return query.size > 0 ? `?${query}` : '';
 }
 
-/** Where this window looks, and how it goes elsewhere: for its address, for links, and for what an opened file was wanted for. */
+/**
+ * The window's current location, and navigation to other locations from the URL, from links, and after a file
+ * is opened.
+ */
 export const usePlaceStore = defineStore('place', () => {
   const view = useViewStore();
   const run = useRunStore();
@@ -43,9 +46,12 @@ export const usePlaceStore = defineStore('place', () => {
   const following = useFollowingStore();
   const other = useOtherRunStore();
   const announcer = useAnnouncer();
-  /** The address is not written while it is being obeyed. */
+  /** True during a navigation, when the URL must not be rewritten. */
   const going = ref(false);
-  /** A link whose run is not here: once its file is opened, that is where it leads. */
+  /**
+   * The target of a link whose run is not on this machine. It is followed once the user opens that run's
+   * file.
+   */
   const awaited = shallowRef<Place | null>(null);
 
   const here = computed<Place>(() => {
@@ -71,7 +77,7 @@ export const usePlaceStore = defineStore('place', () => {
   });
 
   async function go(to: Place, choices = view.choices): Promise<void> {
-    // The file of a run that a link could not find was opened: now the link is obeyed.
+    // If this is the run that an earlier link could not find, follow that link now.
     const waiting = awaited.value;
     const place = waiting && waiting.runId === to.runId && to.atNs === undefined ? waiting : to;
     awaited.value = null;
@@ -80,7 +86,7 @@ export const usePlaceStore = defineStore('place', () => {
       if (place.runId) await run.open(place.runId);
       else run.close();
       const name = place.view && isViewName(place.view) ? place.view : place.runId ? 'cluster' : 'home';
-      // Who has chosen a view while the run opened, be it the one that was shown, is left there.
+      // If the user chose a view while the run was opening (even the current one), stay in that view.
       if (view.choices === choices) view.show(name);
       if (run.error !== null && run.info === null) awaited.value = place;
       else show(place);
@@ -89,7 +95,7 @@ export const usePlaceStore = defineStore('place', () => {
     }
   }
 
-  /** Within the open run. */
+  /** Navigates to a location within the open run. */
   function show(place: RunPlace): void {
     if (place.layout !== undefined) timeline.arrangement = place.layout;
     if (place.with !== undefined)
@@ -114,7 +120,7 @@ export const usePlaceStore = defineStore('place', () => {
     else if (place.atNs !== undefined) following.stop();
   }
 
-  /** Goes where a link leads. Returns whether the text was one. */
+  /** Follows a link. Returns false if the text is not a valid link. */
   async function goToLink(text: string): Promise<boolean> {
     const link = parseLink(text);
     if (!link) return false;
@@ -126,7 +132,7 @@ export const usePlaceStore = defineStore('place', () => {
     return true;
   }
 
-  /** A link to exactly what is shown; null while no run is open. */
+  /** Returns a link to the current location, or null if no run is open. */
   function link(): string | null {
     const { runId, view: name, ...place } = here.value;
     if (runId === null) return null;

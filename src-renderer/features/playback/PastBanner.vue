@@ -7,7 +7,10 @@ import { useDisplayedStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { span } from '../../wording/figures.ts';
 
-/** Away from the live edge: how far, and the way back. It stands inside the run bar, so that nothing moves when it comes. */
+/**
+ * Shows how far the view is behind a live run, as a button that returns to the present. It sits inside the
+ * run bar, so that the layout does not shift when it appears.
+ */
 const run = useRunStore();
 const cursor = useCursorStore();
 const displayed = useDisplayedStore();

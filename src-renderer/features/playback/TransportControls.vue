@@ -36,9 +36,9 @@ const BUTTON = 'button button-bare h-7 w-7 !px-0 text-t2 hover:text-t1';
 <template>
   <div class="flex shrink-0 items-center gap-1">
     <span class="mono mr-1.5 whitespace-nowrap text-t2" title="The cursor">
-      <!-- As wide as it ever gets: what stands beside it must not move when it plays. -->
+      <!-- Reserve the maximum width, so that the neighbouring controls do not move during playback. -->
       <span data-testid="cursor" class="inline-block" :style="{ minWidth: `${longest}ch` }">{{ time }}</span>
-      <!-- Of a live run the way back to the present says how far that is. -->
+      <!-- For a live run, `PastBanner` shows the distance to the present instead. -->
       <span v-if="!run.live" class="hidden text-t3 min-[1100px]:inline">
         of {{ formatMoment(run.endNs, 3) }}</span
       >

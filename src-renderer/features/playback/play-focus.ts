@@ -3,13 +3,14 @@ import type { Ref } from 'vue';
 import { useCursorStore } from '../../stores/cursor.ts';
 
 /**
- * Hands the focus to Play and Pause when a button that was pressed with the pointer has steered the cursor: the button would keep Space for
- * itself, which by then is said to pause. With the keyboard one may press such a button again and again, unless it plays.
+ * Moves the focus to the Play/Pause button after the user clicks a button that moves the cursor. Otherwise
+ * Space would activate that button again instead of pausing. Keyboard users keep their focus so that they can
+ * repeat the action, unless it starts a replay.
  */
 export function usePlayFocus(play: Ref<HTMLElement | null>): void {
   const cursor = useCursorStore();
   let isByPointer = false;
-  /** It was an item of a menu, which gives the focus back to its own button. */
+  /** True if the action came from a menu, which first returns the focus to its own trigger. */
   let isFromMenu = false;
 
   const take = (): void => play.value?.focus({ preventScroll: true });

@@ -6,7 +6,7 @@ import { useRunStore } from '../../stores/run.ts';
 import { useChecksStore } from '../checks/checks-store.ts';
 import { useSteppingStore } from './stepping-store.ts';
 
-/** The cursor's commands: play, step, lens. They act on the open run, whatever view shows it. */
+/** Returns the playback commands: play, step and speed. They act on the open run in every view. */
 export function playbackCommands(): CommandDefinition[] {
   const run = useRunStore();
   const cursor = useCursorStore();

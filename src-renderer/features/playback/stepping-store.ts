@@ -12,7 +12,10 @@ import { formatMoment } from '../../wording/time.ts';
 import { useChecksStore } from '../checks/checks-store.ts';
 import { selectedBy } from '../checks/known-checks.ts';
 
-/** Moves the cursor to the next or previous thing of a kind, selects it and says what it is. */
+/**
+ * Moves the cursor to the next or previous item of a kind (event, message, election…), then selects and
+ * announces it.
+ */
 export const useSteppingStore = defineStore('stepping', () => {
   const run = useRunStore();
   const cursor = useCursorStore();
@@ -21,13 +24,14 @@ export const useSteppingStore = defineStore('stepping', () => {
   const history = useHistoryStore();
   const filter = useTimelineFilterStore();
   const checks = useChecksStore();
-  /** What the last step met; shown beside the cursor and announced. */
+  /** The item that the last step landed on. It is shown next to the cursor. */
   const met = ref<(MetStep & { kind: StepKind }) | null>(null);
   let underWay = false;
 
   /**
-   * The nearest thing of the kind; null where there is none. What passes a filter may be far away: it is looked for part by part, and no
-   * longer (undefined) once the cursor has gone elsewhere or another filter holds.
+   * Finds the nearest item of a kind, or returns null if there is none. With a filter, the match may be far
+   * away, so the trace is searched in parts. Returns undefined if the cursor or the filter changes during the
+   * search.
    */
   async function ask(
     kind: StepKind,
@@ -82,7 +86,7 @@ export const useSteppingStore = defineStore('stepping', () => {
     }
   }
 
-  /** Findings of a check need not stand in the trace. */
+  /** Steps through the findings in the checks store, because they are not necessarily stored in the trace. */
   function stepFinding(direction: 'next' | 'previous'): MetStep | null {
     const { atNs } = cursor;
     const found =
@@ -94,7 +98,10 @@ export const useSteppingStore = defineStore('stepping', () => {
       : { atNs: found.atNs, id: selectedBy(found)?.id ?? found.rule, text: found.text };
   }
 
-  /** A step answers with the event it met; elections and faults are explained as what they are. */
+  /**
+   * A step returns an event id. Select the message, election or fault that it belongs to, so that the
+   * inspector explains that.
+   */
   function selectMet(kind: StepKind, id: string): void {
     const election = history.elections.find((candidate) => candidate.event === id);
     const fault = history.faults.find((candidate) => candidate.event === id);

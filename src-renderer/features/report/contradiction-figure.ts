@@ -1,4 +1,7 @@
-/** The drawing of a contradiction as the window has it, for a page that cannot be pressed. */
+/**
+ * Draws a linearizability violation as a static SVG for the report, with the same layout as in the Checks
+ * view.
+ */
 import type { Explanation } from '../../../src-main/api/index.ts';
 import { BAR_PX, layoutContradiction } from '../checks/contradiction-layout.ts';
 import type { Bar, ContradictionLayout } from '../checks/contradiction-layout.ts';

@@ -1,4 +1,4 @@
-/** Latency and throughput over the run as one drawing of lines, which prints as sharply as text. */
+/** Draws the latency and throughput of a run as an SVG chart, which stays sharp in print. */
 import type { ElectionRow, FaultRow, OperationBucket } from '../../../src-main/api/index.ts';
 import { isIsolated, operationSeries } from '../../components/charts/operation-series.ts';
 import type { TimePoint } from '../../components/charts/operation-series.ts';
@@ -22,7 +22,7 @@ export interface LatencyChart {
   readonly endNs: number;
 }
 
-/** Null where no operation was acknowledged. */
+/** Returns the chart, or null if no operation was acknowledged. */
 export function latencyChart({ buckets, elections, faults, endNs }: LatencyChart): Markup | null {
   const { p50, p99, perSecond } = operationSeries(buckets, endNs);
   if (!p50.some(({ y }) => y !== null)) return null;
@@ -92,7 +92,7 @@ export function latencyChart({ buckets, elections, faults, endNs }: LatencyChart
   </svg>`;
 }
 
-/** A line that breaks at its gaps, and a dot for each point between two gaps. */
+/** Draws a series as a line that breaks at gaps, with a dot for each isolated point. */
 function line(
   points: readonly TimePoint[],
   x: (seconds: number) => number,
@@ -110,7 +110,7 @@ function line(
   return html`<path d="${path}" fill="none" stroke="${colour}" stroke-width="1.75" />${dots}`;
 }
 
-/** A coordinate as short as a tenth of a pixel allows. */
+/** Rounds a coordinate to one decimal. */
 function place(value: number): number {
   return Math.round(value * 10) / 10;
 }

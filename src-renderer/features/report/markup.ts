@@ -1,7 +1,10 @@
-/** Text into HTML. Titles and notes come from anywhere, so whatever is put into a page is text unless it was made here. */
+/**
+ * Safe HTML templates. Titles and notes are untrusted, so every interpolated value is escaped unless it is
+ * `Markup`.
+ */
 import { escaped } from '../../wording/escape-markup.ts';
 
-/** A piece of HTML, made by {@link html} alone. */
+/** A piece of trusted HTML, normally created by {@link html}. */
 export class Markup {
   readonly text: string;
   constructor(text: string) {
@@ -11,7 +14,10 @@ export class Markup {
 
 type Part = string | number | Markup | null | false | readonly Part[];
 
-/** A template whose parts are escaped, attributes (always in double quotes) included; lists are joined, null and false left out. */
+/**
+ * A template tag that escapes its values, including those in attributes (which must use double quotes).
+ * Arrays are concatenated, and null and false are omitted.
+ */
 export function html(strings: TemplateStringsArray, ...parts: readonly Part[]): Markup {
   let text = strings[0] ?? '';
   for (const [at, part] of parts.entries()) text += write(part) + (strings[at + 1] ?? '');

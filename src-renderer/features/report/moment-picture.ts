@@ -1,4 +1,7 @@
-/** The Timeline around a marked moment as a picture: in light colours whatever the window's, twice as fine as it is shown. */
+/**
+ * Renders the Timeline around a point in time as an image for the report, in the light theme and at double
+ * resolution.
+ */
 import type { TraceInfo } from '../../../src-main/api/index.ts';
 import type { Palette } from '../../drawing/palette.ts';
 import { RUN_SCALE, writeMoment } from '../../drawing/ruler.ts';
@@ -16,11 +19,11 @@ import type { AskRun, Picture, PicturedMoment } from './report-data.ts';
 const WIDTH_PX = 896;
 const SCALE = 2;
 const LANE_PX = 62;
-/** Ruler, elections, one row of faults, clients. */
+/** The height of everything except the node lanes: the ruler, elections, one row of faults, and clients. */
 const AROUND_LANES_PX = 132;
-/** Shown on either side of a moment that was marked without a view of the Timeline. */
+/** The time shown on each side of a bookmark that has no usable saved range. */
 const AROUND_NS = 1e9;
-/** A wider view shows no moment any more. */
+/** A saved range wider than this is too coarse to show what happened at the bookmark. */
 const CLOSE_NS_MAX = 4e9;
 
 export async function paintMoment(
@@ -87,7 +90,10 @@ export async function paintMoment(
   };
 }
 
-/** What was shown when the moment was marked, where it holds the moment closely; else a second on either side. */
+/**
+ * Returns the range saved with the bookmark if it contains the time and is narrow enough. Otherwise returns
+ * one second on each side.
+ */
 function viewAround(
   { atNs, fromNs, toNs, isWhole = false }: PicturedMoment,
   { durationNs }: TraceInfo,

@@ -1,4 +1,4 @@
-/** The checks of a report: every rule with its verdict, and what was found broken with what shows it. */
+/** The Checks section of a report: the verdict for each rule, and each violation with its evidence. */
 import { countOutcomes, outcomeOf } from '../../../src-main/api/index.ts';
 import type { TraceCheck, TraceInfo } from '../../../src-main/api/index.ts';
 import { formatSelection } from '../../stores/selection.ts';
@@ -14,7 +14,10 @@ import type { ReportFinding } from './report-findings.ts';
 import { pictureFigure } from './report-picture.ts';
 import { headings, linkTo, numbers } from './report-table.ts';
 
-/** Rules whose sentences name nodes, terms, entries and operations alone. Those of others, also of rules that this lab does not know, hold keys and values, or hashes of them. */
+/**
+ * The rules whose findings mention only nodes, terms, entries and operations, so they need no redaction.
+ * Findings of other rules, including unknown ones, may contain keys, values or their hashes.
+ */
 const PLAIN_RULES: ReadonlySet<string> = new Set([
   'election-safety',
   'leader-append-only',

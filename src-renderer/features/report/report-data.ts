@@ -1,4 +1,4 @@
-/** All that a report says of a run, asked of its trace. */
+/** Gathers the data for a report from the trace of a run. */
 import type {
   BookmarkRow,
   ClusterState,
@@ -31,77 +31,80 @@ export type ReportSection = (typeof REPORT_SECTIONS)[number]['name'];
 
 export interface ReportChoice {
   readonly sections: ReadonlySet<ReportSection>;
-  /** Whether what clients and operators wrote is left out; a scenario may hold it too. */
+  /** True to omit the keys and values written by clients and operators. A scenario may contain them too. */
   readonly redacted: boolean;
 }
 
-/** A picture that stands in the page itself. */
+/** An image that is embedded in the page as a data URL. */
 export interface Picture {
   readonly dataUrl: string;
-  /** As it is shown; it has twice as many pixels. */
+  /** The display size. The image has twice this resolution. */
   readonly widthPx: number;
   readonly heightPx: number;
-  /** What it shows, for those who do not see it. */
+  /** The alt text and caption. */
   readonly text: string;
 }
 
 export interface ReportMoment {
   readonly bookmark: BookmarkRow;
-  /** What was selected when it was marked. */
+  /** The event that was selected when the bookmark was created. */
   readonly event: EventDetail | null;
   readonly state: ClusterState;
   readonly picture: Picture | null;
 }
 
-/** What a check of the whole trace said, or why there was none. */
+/** The result of checking the whole trace, or the error that prevented it. */
 export type Checked =
   | { readonly check: TraceCheck; readonly error?: undefined }
   | { readonly check?: undefined; readonly error: string };
 
 export interface ReportData {
   readonly info: TraceInfo;
-  /** ISO 8601. */
+  /** When the report was created, in ISO 8601 format. */
   readonly madeAt: string;
   readonly moments: readonly ReportMoment[];
   readonly elections: readonly ElectionRow[];
   readonly faults: readonly FaultRow[];
-  /** Crashes and stops of servers. Empty if the trace records faults. */
+  /** Server crashes and stops. Only loaded if the trace does not record faults. */
   readonly exits: readonly EventDetail[];
   readonly figures: RunFigures;
   readonly totals: TraceTotals;
-  /** Null where no check was wanted. */
+  /** Null if the Checks section was not requested. */
   readonly checked: Checked | null;
-  /** In order of time; none where they were not wanted. */
+  /** The findings in time order. Empty if the Checks section was not requested. */
   readonly findings: readonly ReportFinding[];
-  /** Operations over the run, for the chart. */
+  /** The bucketed operations of the run, for the latency chart. */
   readonly buckets: readonly OperationBucket[];
 }
 
-/** Asks the trace of the run that is reported on. */
+/** Runs a query on the trace of the run that the report is about. */
 export type AskRun = <Q extends QueryName>(query: Q, params: QueryParams<Q>) => Promise<QueryAnswer<Q>>;
 
 export interface PicturedMoment extends Pick<BookmarkRow, 'atNs' | 'fromNs' | 'toNs'> {
-  /** Every moment between `fromNs` and `toNs` is to be seen, however far apart they are. */
+  /** True to show the whole range from `fromNs` to `toNs`, however long it is. */
   readonly isWhole?: boolean;
 }
 
 export interface ReportWork {
   readonly ask: AskRun;
-  /** Draws the Timeline around a moment, as it is to be shown. */
+  /** Renders an image of the Timeline around a point in time. */
   paint(moment: PicturedMoment, info: TraceInfo): Promise<Picture | null>;
-  /** Has the whole trace checked. */
+  /** Checks the whole trace. */
   check(): Promise<Checked>;
   readonly madeAt: string;
-  /** Told before each part: so many of so many are done. */
+  /** Reports progress: `done` out of `of` parts are complete. */
   onProgress?(done: number, of: number): void;
 }
 
 const EXITS_MAX = 1_000;
 const BUCKETS = 160;
-/** Shorter buckets hold too few operations for a p99. */
+/** Shorter buckets hold too few operations for a meaningful p99. */
 const BUCKET_NS_MIN = 20_000_000;
 
-/** One part after the other: a report is in no hurry, and the reader answers the window meanwhile. Rejects as `ask` does. */
+/**
+ * Gathers the data for a report. The queries run one at a time, so that the reader can still serve the
+ * window. Rejects if a query fails.
+ */
 export async function gatherReport(
   { ask, paint, check, madeAt, onProgress }: ReportWork,
   { sections }: ReportChoice,

@@ -1,4 +1,4 @@
-/** What was found broken in a run, made ready to be read where its trace is not at hand. */
+/** Prepares the findings of a run for a report, with enough evidence to read them without the trace. */
 import type { Evidence, FindingRow, TraceCheck, TraceInfo } from '../../../src-main/api/index.ts';
 import { allFindings } from '../checks/known-checks.ts';
 import type { ListedFinding } from '../checks/known-checks.ts';
@@ -6,14 +6,14 @@ import type { Picture, ReportWork } from './report-data.ts';
 
 export interface ReportFinding extends ListedFinding {
   readonly evidence: readonly Evidence[];
-  /** The Timeline around what shows it. */
+  /** An image of the Timeline around the evidence. */
   readonly picture: Picture | null;
 }
 
-/** The first finding of each rule gets a picture, as long as there are no more than these. */
+/** The maximum number of images. Only the first finding of each rule gets one. */
 const PICTURES_MAX = 4;
 const EVIDENCE_MAX = 12;
-/** Shown at least on either side of what shows it, so that there is something around it. */
+/** The minimum context shown on each side of the evidence. */
 const AROUND_NS_MIN = 25_000_000;
 
 export async function reportFindings(
@@ -27,7 +27,7 @@ export async function reportFindings(
   for (const finding of allFindings(check, recorded)) {
     const { rule, atNs, operation } = finding;
     const evidence = finding.evidence ?? (await eventsOf({ ask }, finding));
-    // What the clients saw has a drawing of its own.
+    // A finding about a client operation has its own diagram.
     const isPictured = operation === undefined && !pictured.has(rule) && pictured.size < PICTURES_MAX;
     if (isPictured) pictured.add(rule);
     const picture = isPictured ? await paint({ atNs, ...around(atNs, evidence), isWhole: true }, info) : null;
@@ -36,7 +36,10 @@ export async function reportFindings(
   return findings;
 }
 
-/** The events of a finding that nobody has put into words; what is not in the trace any more is left out. */
+/**
+ * Loads the events of a finding that has no described evidence. Events that are no longer in the trace are
+ * skipped.
+ */
 async function eventsOf({ ask }: Pick<ReportWork, 'ask'>, { events }: FindingRow): Promise<Evidence[]> {
   const evidence: Evidence[] = [];
   for (const id of events.slice(-EVIDENCE_MAX)) {
@@ -46,7 +49,7 @@ async function eventsOf({ ask }: Pick<ReportWork, 'ask'>, { events }: FindingRow
   return evidence;
 }
 
-/** From the first event that shows it to the last, and a little more. */
+/** Returns the time range of the evidence, with a margin. */
 function around(atNs: number, evidence: readonly Evidence[]): { fromNs: number; toNs: number } {
   const momentsNs = [atNs, ...evidence.map((one) => one.atNs)];
   const [firstNs, lastNs] = [Math.min(...momentsNs), Math.max(...momentsNs)];

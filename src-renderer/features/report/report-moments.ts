@@ -1,4 +1,7 @@
-/** The marked moments of a report: what was noted, the Timeline around it, and what every node was. */
+/**
+ * The Bookmarks section of a report: each bookmark's note, the Timeline around it, and the state of every
+ * node.
+ */
 import { wordsOf } from '../../../src-main/api/index.ts';
 import type { NodeState, ProtocolWords, TraceInfo } from '../../../src-main/api/index.ts';
 import { ownBallotWords } from '../../wording/ballots.ts';
@@ -11,7 +14,7 @@ import type { ReportChoice, ReportData, ReportMoment } from './report-data.ts';
 import { pictureFigure } from './report-picture.ts';
 import { headings, linkTo, numbers } from './report-table.ts';
 
-/** Their sentences hold keys and values. */
+/** The event kinds whose descriptions contain keys and values, and must be redacted. */
 const WRITTEN_KINDS: ReadonlySet<string> = new Set(['invoke', 'complete', 'operator', 'request', 'answer']);
 
 export function moments(data: ReportData, choice: ReportChoice): Markup {

@@ -1,4 +1,6 @@
-/** A report as one page of HTML that needs nothing else: no script, no other file, no network. Pure. */
+/**
+ * Renders a report as a single self-contained HTML page, with no scripts, external files or network requests.
+ */
 import type { TraceInfo } from '../../../src-main/api/index.ts';
 import {
   certaintyOf,
@@ -22,7 +24,7 @@ import { reportStyle } from './report-style.ts';
 
 export function reportPage(data: ReportData, choice: ReportChoice, tokens: Tokens): string {
   const { info } = data;
-  // What was broken is what the report is about.
+  // If there are violations, the Checks section comes first.
   const isBroken = data.findings.length > 0;
   const part = (section: ReportSection, content: () => Markup): Markup | false =>
     choice.sections.has(section) && content();
@@ -135,7 +137,7 @@ function facts({ info, figures: run, elections: held }: ReportData): Markup {
   </dl>`;
 }
 
-/** `2025-11-23 09:00:00 UTC`: a report is read elsewhere. */
+/** Formats a time as `2025-11-23 09:00:00 UTC`, because a report may be read in any time zone. */
 function utc(iso: string): string {
   const match = /^(\d{4}-\d\d-\d\d)T(\d\d:\d\d:\d\d)/.exec(iso);
   return match ? `${match[1] ?? ''} ${match[2] ?? ''} UTC` : iso;

@@ -2,7 +2,7 @@ import { html } from './markup.ts';
 import type { Markup } from './markup.ts';
 import type { Picture } from './report-data.ts';
 
-/** The picture with what it shows below it. */
+/** Renders an image with its caption. */
 export function pictureFigure({ dataUrl, widthPx, heightPx, text }: Picture): Markup {
   return html`<figure>
     <img src="${dataUrl}" width="${widthPx}" height="${heightPx}" alt="${text}" />
