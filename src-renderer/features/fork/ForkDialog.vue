@@ -15,9 +15,9 @@ const moment = computed(() => (draft.value ? formatMoment(draft.value.atNs, 3) :
 const restored = computed(() => {
   const it = draft.value;
   if (!it) return [];
-  if (it.simulated) return ['Everything up to this moment: the run is replayed, event for event.'];
+  if (it.simulated) return ['Everything up to this point. The run is replayed event by event.'];
   const { term, vote, standsAgain } = run.words;
-  const lines = [`Each node’s log, ${term}, ${vote}, snapshot and state, as its disk held them.`];
+  const lines = [`Each node’s log, ${term}, ${vote}, snapshot and state, as stored on its disk.`];
   if (it.leader) lines.push(`${it.leader.id} ${standsAgain(it.leader.term)}.`);
   if (it.down.length > 0)
     lines.push(`${it.down.join(', ')} ${it.down.length === 1 ? 'stays' : 'stay'} down.`);
@@ -29,9 +29,9 @@ const lost = computed(() =>
   draft.value?.simulated
     ? []
     : [
-        `Messages under way, running timers, and ${run.words.isLed ? 'what a leader knew of the others' : 'ballots under way'}.`,
-        'Client operations without an answer: nobody waits for them any more.',
-        'Faults of links, clocks and disks: begin them anew.',
+        `Messages in flight, running timers, and ${run.words.isLed ? 'the leader’s record of follower progress' : 'ballots in progress'}.`,
+        'Pending client operations. No client waits for their responses.',
+        'Link, clock and disk faults. Inject them again if you need them.',
       ],
 );
 </script>
@@ -44,10 +44,10 @@ const lost = computed(() =>
     @close="fork.close()"
   >
     <template #description>
-      A new run goes on from <span class="mono">{{ moment }}</span> of “{{ draft?.title }}”; that run stays as
-      it is.
+      A new run continues from <span class="mono">{{ moment }}</span> in “{{ draft?.title }}”. The original
+      recording is not changed.
       <template v-if="draft?.live">
-        It is stopped first: two clusters on one machine disturb each other’s timers.
+        The original run is stopped first, because two clusters on one machine affect each other’s timing.
       </template>
     </template>
     <form v-if="draft" class="flex flex-col gap-3" @submit.prevent="fork.start()">
@@ -97,7 +97,7 @@ const lost = computed(() =>
       </ul>
     </section>
     <div class="flex justify-end">
-      <button type="button" class="button button-primary" @click="fork.close()">Go on</button>
+      <button type="button" class="button button-primary" @click="fork.close()">Continue</button>
     </div>
   </ModalDialog>
 </template>

@@ -25,7 +25,7 @@ function go(): void {
     v-if="known && known.status !== 'refused'"
     type="button"
     class="block max-w-full cursor-pointer truncate text-left text-small text-t2 hover:underline"
-    :title="`${words}: show that moment`"
+    :title="`${words} (click to go there)`"
     @click.stop="go"
   >
     {{ words }}

@@ -35,7 +35,7 @@ function bind(command: ListedCommand, key: string): void {
   for (const other of listedCommands.value) {
     if (other.id !== command.id && other.keys.includes(key)) {
       next[other.id] = other.keys.filter((candidate) => candidate !== key);
-      announcer.announce(`${keyLabel(key)} meant “${other.title}” until now.`);
+      announcer.announce(`${keyLabel(key)} is no longer assigned to “${other.title}”.`);
     }
   }
   settings.keys = next;
@@ -60,10 +60,10 @@ useEventListener(
 
 <template>
   <div class="max-w-3xl">
-    <h1 class="mb-1 text-large font-semibold">Commands and keys</h1>
+    <h1 class="mb-1 text-large font-semibold">Keyboard shortcuts</h1>
     <p class="mb-4 text-t2">
-      Keys work everywhere except in text fields. <kbd class="key">Ctrl K</kbd> finds them, runs, nodes and
-      words of Help by name.
+      Shortcuts work everywhere except in text fields. <kbd class="key">Ctrl K</kbd> opens the command
+      palette, which searches commands, runs, nodes and Help.
     </p>
     <section v-for="group in groups" :key="group.name" class="mb-5" :aria-label="group.name">
       <h2 class="heading mb-1">{{ group.name }}</h2>
@@ -71,7 +71,7 @@ useEventListener(
         <thead class="sr-only">
           <tr>
             <th scope="col">Command</th>
-            <th scope="col">Keys</th>
+            <th scope="col">Shortcut</th>
             <th scope="col">Change</th>
           </tr>
         </thead>
@@ -80,7 +80,7 @@ useEventListener(
             <td class="!pl-0">{{ command.title }}</td>
             <td class="w-44 whitespace-nowrap">
               <span v-if="waiting === command.id" class="text-accent" role="status"
-                >press a key, Esc cancels</span
+                >Press a key, or Esc to cancel</span
               >
               <template v-else>
                 <kbd v-for="key in command.keys" :key="key" class="key mr-1">{{ keyLabel(key) }}</kbd>
@@ -91,7 +91,7 @@ useEventListener(
                 v-if="isChanged(command)"
                 type="button"
                 class="button button-bare !min-h-6 text-t2"
-                :aria-label="`Reset the key of ${command.title}`"
+                :aria-label="`Reset the shortcut for ${command.title}`"
                 @click="reset(command)"
               >
                 Reset
@@ -99,7 +99,7 @@ useEventListener(
               <button
                 type="button"
                 class="button button-bare !min-h-6 text-t2"
-                :aria-label="`Change the key of ${command.title}`"
+                :aria-label="`Change the shortcut for ${command.title}`"
                 @click="waiting = command.id"
               >
                 Change

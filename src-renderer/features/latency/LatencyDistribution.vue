@@ -93,7 +93,7 @@ async function choose(at: number, ms: number): Promise<void> {
     :chart="chart"
   >
     <template #controls>
-      <select v-model="subject" class="field !min-h-6.5 text-t1" aria-label="Distribution of">
+      <select v-model="subject" class="field !min-h-6.5 text-t1" aria-label="Metric">
         <option v-for="one in subjects" :key="one.value" :value="one.value">
           {{ subjectLabel(one.value, run.words) }}
         </option>
@@ -101,7 +101,7 @@ async function choose(at: number, ms: number): Promise<void> {
       <ChoiceRow
         v-if="!asTable"
         v-model="form"
-        label="Distribution as"
+        label="Chart type"
         bare
         :choices="[
           { value: 'cdf', label: 'CDF' },
@@ -112,7 +112,7 @@ async function choose(at: number, ms: number): Promise<void> {
     <DistributionChart
       v-if="series.length > 0"
       ref="chart"
-      :label="`Distribution of “${subjectLabel(subject, run.words)}”: ${series.length} curves. The table has the figures.`"
+      :label="`Distribution of “${subjectLabel(subject, run.words)}”: ${series.length} curves. The values are available as a table.`"
       :form="form"
       :series="drawn"
       unit="ms"
@@ -121,8 +121,8 @@ async function choose(at: number, ms: number): Promise<void> {
     />
     <p v-else-if="data === null" class="text-t2">Reading the trace…</p>
     <p v-else class="text-t2">
-      Nothing of this was recorded yet.
-      <template v-if="run.words.isLed">Elections count that replaced a leader.</template>
+      No data for this metric yet.
+      <template v-if="run.words.isLed">Only elections that replaced a leader are counted.</template>
     </p>
   </ChartFrame>
 </template>

@@ -30,7 +30,7 @@ const figures = computed(() => {
     count((props.data?.ballots ?? []).reduce((total, ballots) => total + ballots[of], 0));
   const ballots = [
     { name: 'ballots chosen', value: sum('chosen'), unit: '' },
-    { name: 'ballots outbid', value: sum('outbid'), unit: '' },
+    { name: 'ballots preempted', value: sum('outbid'), unit: '' },
   ];
   const elections = [
     {
@@ -39,7 +39,7 @@ const figures = computed(() => {
       unit: found.splitVotes > 0 ? `${count(found.splitVotes)} ${run.words.split}` : '',
     },
     { name: 'median leaderless time', ...ms(found.medianLeaderlessMs, 'leaderless', 'leaderless') },
-    { name: 'clients waited, longest', ...ms(found.downtimeMaxMs, 'downtime', 'downtime') },
+    { name: 'longest client downtime', ...ms(found.downtimeMaxMs, 'downtime', 'downtime') },
   ];
   const contests = run.words.isLed ? elections : ballots;
   if (!run.hasClients) return contests;

@@ -20,19 +20,19 @@ const isLaid = (runId: string): boolean => overlay.runs.some((other) => other.ru
 <template>
   <ModalDialog
     :open="overlay.dialogOpen"
-    title="Lay over"
+    title="Overlay"
     class="top-[10vh] w-[min(42rem,92vw)]"
     @close="overlay.dialogOpen = false"
   >
     <template #description>
-      Up to {{ OVERLAID_MAX }} curves beside those of this run. Published ones show where time without a
-      leader does.
+      Add up to {{ OVERLAID_MAX }} curves to this run’s distribution. Published curves are shown only for
+      “Detection + campaign”.
     </template>
     <p v-if="overlay.error" class="mb-2 text-fault" role="alert">{{ overlay.error }}</p>
     <div class="grid max-h-[60vh] gap-4 overflow-y-auto" tabindex="-1">
       <fieldset class="min-w-0">
         <legend class="heading mb-1">Runs</legend>
-        <p v-if="others.length === 0" class="text-t2">There is no other run here.</p>
+        <p v-if="others.length === 0" class="text-t2">There are no other runs.</p>
         <label
           v-for="other in others"
           :key="other.runId"

@@ -20,7 +20,8 @@ watch(
 
 async function go(): Promise<void> {
   if (await place.goToLink(text.value)) view.linkOpen = false;
-  else error.value = 'This is no link of Quorum Lab; one looks like quorum-lab://run/<run id>/timeline?at=….';
+  else
+    error.value = 'This is not a Quorum Lab link. A link looks like quorum-lab://run/<run id>/timeline?at=….';
 }
 </script>
 
@@ -31,7 +32,7 @@ async function go(): Promise<void> {
     class="top-[20vh] w-[min(34rem,92vw)]"
     @close="view.linkOpen = false"
   >
-    <template #description> It leads to a run that is here, a moment of it and what was selected. </template>
+    <template #description> A link opens a run on this machine at a specific time and selection. </template>
     <form class="flex gap-2" @submit.prevent="go">
       <input
         v-model="text"

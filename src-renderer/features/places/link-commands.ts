@@ -15,7 +15,7 @@ export function linkCommands(): CommandDefinition[] {
   return [
     {
       id: 'link.copy',
-      title: 'Copy a link to this moment and selection',
+      title: 'Copy a link to the current time and selection',
       group: 'Run',
       keys: ['U'],
       when: () => run.runId !== null && run.info !== null,

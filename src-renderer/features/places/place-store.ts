@@ -127,7 +127,7 @@ export const usePlaceStore = defineStore('place', () => {
     await go(link);
     if (link.later === true)
       announcer.announce(
-        'This link was made by a later Quorum Lab; what this one does not know was left out.',
+        'This link was created by a newer version of Quorum Lab. Unsupported parts were ignored.',
       );
     return true;
   }

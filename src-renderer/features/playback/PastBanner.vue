@@ -23,7 +23,7 @@ const behind = computed(() => span(Math.max(0, (displayed.snapshot?.atNs ?? 0) -
     v-if="run.live && !cursor.atEdge"
     type="button"
     class="button button-primary !min-h-6 shrink-0"
-    title="The cluster runs on; its commands wait in the present. This goes back to it."
+    title="The cluster is still running. Click to follow live and use its commands again."
     data-testid="past-banner"
     @click="runCommand('playback.end')"
   >

@@ -35,7 +35,7 @@ const BUTTON = 'button button-bare h-7 w-7 !px-0 text-t2 hover:text-t1';
 
 <template>
   <div class="flex shrink-0 items-center gap-1">
-    <span class="mono mr-1.5 whitespace-nowrap text-t2" title="The cursor">
+    <span class="mono mr-1.5 whitespace-nowrap text-t2" title="Cursor time">
       <!-- Reserve the maximum width, so that the neighbouring controls do not move during playback. -->
       <span data-testid="cursor" class="inline-block" :style="{ minWidth: `${longest}ch` }">{{ time }}</span>
       <!-- For a live run, `PastBanner` shows the distance to the present instead. -->
@@ -47,8 +47,8 @@ const BUTTON = 'button button-bare h-7 w-7 !px-0 text-t2 hover:text-t1';
       type="button"
       :class="BUTTON"
       class="group-data-compact/bar:!hidden"
-      aria-label="To the start"
-      title="To the start (Home)"
+      aria-label="Go to start"
+      title="Go to start (Home)"
       @click="runCommand('playback.start')"
     >
       <SkipBack class="size-4" :stroke-width="1.5" aria-hidden="true" />
@@ -68,7 +68,7 @@ const BUTTON = 'button button-bare h-7 w-7 !px-0 text-t2 hover:text-t1';
       :class="BUTTON"
       aria-keyshortcuts="Space"
       :aria-label="running ? 'Pause the view' : 'Play'"
-      :title="running ? 'Pause the view (Space); the cluster runs on' : 'Play (Space)'"
+      :title="running ? 'Pause the view (Space). The cluster keeps running.' : 'Play (Space)'"
       @click="runCommand('playback.toggle')"
     >
       <component :is="running ? Pause : Play" class="size-4" :stroke-width="1.5" aria-hidden="true" />
@@ -86,8 +86,8 @@ const BUTTON = 'button button-bare h-7 w-7 !px-0 text-t2 hover:text-t1';
       type="button"
       :class="BUTTON"
       class="group-data-compact/bar:!hidden"
-      :aria-label="run.live ? 'To the live edge' : 'To the end'"
-      :title="run.live ? 'To the live edge (End)' : 'To the end (End)'"
+      :aria-label="run.live ? 'Follow live' : 'Go to end'"
+      :title="run.live ? 'Follow live (End)' : 'Go to end (End)'"
       @click="runCommand('playback.end')"
     >
       <SkipForward class="size-4" :stroke-width="1.5" aria-hidden="true" />
@@ -95,10 +95,10 @@ const BUTTON = 'button button-bare h-7 w-7 !px-0 text-t2 hover:text-t1';
     <DropdownMenuRoot>
       <DropdownMenuTrigger
         class="button mono"
-        :aria-label="`Lens ${label}: ${rateWords(cursor.rate)}`"
-        title="How fast the recording is shown (, slower, . faster)"
+        :aria-label="`Speed ${label}: ${rateWords(cursor.rate)}`"
+        title="Playback speed (press , for slower or . for faster)"
       >
-        <span v-if="run.live" class="group-data-compact/bar:hidden">lens</span> {{ label }}
+        <span v-if="run.live" class="group-data-compact/bar:hidden">Speed</span> {{ label }}
       </DropdownMenuTrigger>
       <DropdownMenuPortal>
         <DropdownMenuContent class="menu" align="start" :side-offset="4">

@@ -24,7 +24,7 @@ export function playbackCommands(): CommandDefinition[] {
   ];
   const named = (kind: StepKind, word: string): string => {
     if (kind === 'election') return run.words.contest;
-    return kind === 'term' ? `change of ${run.words.term}` : word;
+    return kind === 'term' ? `${run.words.term} change` : word;
   };
   const stepCommands = steps.flatMap(([kind, word, next, previous]): CommandDefinition[] => {
     const when = (): boolean => open() && (kind !== 'finding' || checks.violations > 0);
@@ -32,7 +32,7 @@ export function playbackCommands(): CommandDefinition[] {
       {
         id: `playback.next-${kind}`,
         get title() {
-          return `Next ${named(kind, word)}`;
+          return `Go to next ${named(kind, word)}`;
         },
         group: 'Playback',
         keys: [next],
@@ -42,7 +42,7 @@ export function playbackCommands(): CommandDefinition[] {
       {
         id: `playback.previous-${kind}`,
         get title() {
-          return `Previous ${named(kind, word)}`;
+          return `Go to previous ${named(kind, word)}`;
         },
         group: 'Playback',
         keys: [previous],
@@ -81,7 +81,7 @@ export function playbackCommands(): CommandDefinition[] {
     ...stepCommands,
     {
       id: 'playback.start',
-      title: 'To the start',
+      title: 'Go to start',
       group: 'Playback',
       keys: ['Home'],
       when: open,
@@ -92,7 +92,7 @@ export function playbackCommands(): CommandDefinition[] {
     },
     {
       id: 'playback.end',
-      title: 'To the live edge or the end',
+      title: 'Go to end, or follow live',
       group: 'Playback',
       keys: ['End'],
       when: open,
@@ -100,7 +100,7 @@ export function playbackCommands(): CommandDefinition[] {
     },
     {
       id: 'playback.slower',
-      title: 'Slower lens',
+      title: 'Decrease playback speed',
       group: 'Playback',
       keys: [','],
       when: open,
@@ -108,7 +108,7 @@ export function playbackCommands(): CommandDefinition[] {
     },
     {
       id: 'playback.faster',
-      title: 'Faster lens',
+      title: 'Increase playback speed',
       group: 'Playback',
       keys: ['.'],
       when: open,
@@ -116,7 +116,7 @@ export function playbackCommands(): CommandDefinition[] {
     },
     ...RATES.map((rate): CommandDefinition => ({
       id: rate > 1 ? `playback.rate-times-${rate}` : `playback.rate-${Math.round(1 / rate)}`,
-      title: `Lens ${rateLabel(rate)}: ${rateWords(rate)}`,
+      title: `Speed ${rateLabel(rate)}: ${rateWords(rate)}`,
       group: 'Playback',
       keys: [],
       when: open,

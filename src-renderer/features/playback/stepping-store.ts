@@ -44,7 +44,7 @@ export const useSteppingStore = defineStore('stepping', () => {
     let answer = await run.query('step', { atNs, direction, kind, ...(id && { id }), ...passing });
     while (answer !== null && 'goOnNs' in answer) {
       const { goOnNs } = answer;
-      announcer.announce(`Nothing passes the filter up to ${formatMoment(goOnNs, 3)}; searching on.`);
+      announcer.announce(`No match for the filter up to ${formatMoment(goOnNs, 3)}. Still searching…`);
       answer = await run.query('step', { atNs: goOnNs, direction, kind, ...passing });
       if (run.runId !== runId || cursor.atNs !== atNs || passing.filter !== filter.asked.filter)
         return undefined;
@@ -68,7 +68,7 @@ export const useSteppingStore = defineStore('stepping', () => {
       if (answer === null) {
         const where = direction === 'next' ? 'after' : 'before';
         const filtered =
-          (kind === 'event' || kind === 'message') && filter.active ? ' that passes the filter' : '';
+          (kind === 'event' || kind === 'message') && filter.active ? ' matching the filter' : '';
         announcer.announce(
           `There is no ${nameOf(kind, run.words)}${filtered} ${where} ${formatMoment(atNs, 6)}.`,
         );
@@ -117,5 +117,5 @@ export const useSteppingStore = defineStore('stepping', () => {
 
 function nameOf(kind: StepKind, { term, contest }: ProtocolWords): string {
   if (kind === 'election') return contest;
-  return kind === 'term' ? `change of ${term}` : kind;
+  return kind === 'term' ? `${term} change` : kind;
 }

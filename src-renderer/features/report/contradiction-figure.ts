@@ -24,11 +24,11 @@ export function contradictionFigure(explanation: Explanation): Markup {
       <rect x="-12" width="${WIDTH}" height="${layout.heightPx}" fill="var(--s1)" />
       ${ruler(layout)} ${layout.bars.map(barMark)} ${held(layout, explanation.key ?? 'it')} ${order(layout)}
       <path d="M${layout.failsX} 24V${layout.heightPx - 8}" stroke="var(--violation)" stroke-width="2" />
-      <text x="${layout.failsX - 6}" y="34" text-anchor="end">no order from here on</text>
+      <text x="${layout.failsX - 6}" y="34" text-anchor="end">no valid order from here</text>
     </svg>
     <figcaption>
-      Each bar is an operation from its call to its return; the numbers are the last order that explained
-      them. Moments are set apart evenly, whatever lies between them.
+      Each bar is an operation, from call to return. The numbers show the last order that was consistent with
+      the responses. Calls and returns are spaced evenly, not to scale.
     </figcaption>
   </figure>`;
 }

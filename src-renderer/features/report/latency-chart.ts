@@ -80,7 +80,7 @@ export function latencyChart({ buckets, elections, faults, endNs }: LatencyChart
     width="${WIDTH}"
     height="${HEIGHT}"
     role="img"
-    aria-label="Latency and throughput of client operations over the run; the figures stand in the table of operations."
+    aria-label="Latency and throughput of client operations over the run; the values are in the operations table."
   >
     <rect width="${WIDTH}" height="${HEIGHT}" fill="var(--s1)" />
     ${bands}${grid}${lines}

@@ -86,7 +86,7 @@ export async function paintMoment(
     dataUrl: canvas.toDataURL('image/png'),
     widthPx: layout.widthPx,
     heightPx: layout.heightPx,
-    text: `The Timeline from ${formatMoment(view.fromNs, 4)} to ${formatMoment(view.toNs, 4)}, the moment marked at ${formatMoment(atNs, 4)}.`,
+    text: `The Timeline from ${formatMoment(view.fromNs, 4)} to ${formatMoment(view.toNs, 4)}, with the cursor at ${formatMoment(atNs, 4)}.`,
   };
 }
 

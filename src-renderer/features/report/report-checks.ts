@@ -46,11 +46,11 @@ function verdicts(check: TraceCheck, redacted: boolean): Markup {
     <table>
       <caption>
         ${counted(check.events, 'event')} and ${counted(check.linearizability.operations, 'client operation')}
-        were looked at${check.isToldLive && ' while the run went on'}.
+        were checked${check.isToldLive && ' while the run was live'}.
       </caption>
       <thead>
         <tr>
-          ${headings('rule', 'verdict', '#compared', 'what it says')}
+          ${headings('rule', 'verdict', '#compared', 'description')}
         </tr>
       </thead>
       <tbody>
@@ -86,7 +86,7 @@ function found(finding: ReportFinding, check: TraceCheck | null, info: TraceInfo
     ${
       redacted && !PLAIN_RULES.has(rule)
         ? html`<p class="muted">
-            The rule was broken here; how was left out, because it tells what clients wrote.
+            The rule was violated here. The details are redacted because they contain client data.
           </p>`
         : html`<p>${text}</p>`
     }
@@ -107,8 +107,8 @@ function nothing({ gaps }: TraceInfo, check: TraceCheck | null): Markup {
   return html`<p class="muted">
     ${
       gaps > 0
-        ? 'Nothing was found broken; with gaps in the recording, that proves little.'
-        : 'Nothing was found broken.'
+        ? 'No violations were found, but the recording has gaps, so some may have been missed.'
+        : 'No violations were found.'
     }${unknown > 0 && ` ${counted(unknown, 'rule is', 'rules are')} unknown.`}
   </p>`;
 }

@@ -10,7 +10,7 @@ export function reportCommands(): CommandDefinition[] {
   return [
     {
       id: 'run.report',
-      title: 'Report: one file with notes, pictures and figures',
+      title: 'Create a report with bookmarks, charts and metrics…',
       group: 'Run',
       keys: ['Shift+R'],
       when: () => {

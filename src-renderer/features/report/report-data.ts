@@ -19,7 +19,7 @@ import { reportFindings } from './report-findings.ts';
 import type { ReportFinding } from './report-findings.ts';
 
 export const REPORT_SECTIONS = [
-  { name: 'moments', title: 'Marked moments' },
+  { name: 'moments', title: 'Bookmarks' },
   { name: 'elections', title: 'Elections' },
   { name: 'figures', title: 'Operations and messages' },
   { name: 'latency', title: 'Latency over time' },

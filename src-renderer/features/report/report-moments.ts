@@ -20,10 +20,10 @@ const WRITTEN_KINDS: ReadonlySet<string> = new Set(['invoke', 'complete', 'opera
 export function moments(data: ReportData, choice: ReportChoice): Markup {
   const content =
     data.moments.length === 0
-      ? html`<p class="muted">No moment was marked in this run.</p>`
+      ? html`<p class="muted">This run has no bookmarks.</p>`
       : html`${data.moments.map((moment, at) => momentPart(moment, at + 1, data.info, choice))}`;
   return html`<section aria-labelledby="moments">
-    <h2 id="moments">Marked moments</h2>
+    <h2 id="moments">Bookmarks</h2>
     ${content}
   </section>`;
 }
@@ -44,7 +44,7 @@ function momentPart(
       >${linkTo(info, bookmark.atNs, bookmark.event === null ? undefined : `event:${bookmark.event}`)}
     </header>
     ${bookmark.note !== '' && html`<p class="note"><span>${bookmark.note}</span></p>`}
-    ${sentence !== false && html`<p><span class="muted">Event:</span> ${sentence} <span class="muted mono">${event?.id ?? ''}</span></p>`}
+    ${sentence !== false && html`<p><span class="muted">Event:</span> ${sentence}</p>`}
     ${picture !== null && pictureFigure(picture)}
     <div class="scroll states">
       <table>
