@@ -4,7 +4,7 @@ import type { Nanoseconds, TraceEvent } from './events.ts';
 
 export class Acknowledgements {
   #atNs: Nanoseconds[] = [];
-  /** For each acknowledgement: the time since the previous one during which at least one operation was in flight. */
+  /** For each acknowledgement, the time since the previous one during which an operation was in flight. */
   #waitedNs: Nanoseconds[] = [];
   readonly #inFlight = new Set<OperationId>();
   #countedToNs: Nanoseconds = 0;
@@ -15,7 +15,7 @@ export class Acknowledgements {
     return this.#atNs.at(-1) ?? 0;
   }
 
-  /** Takes the events in trace order. */
+  /** Processes the next event. Events must be passed in trace order. */
   feed(event: Extract<TraceEvent, { kind: 'invoke' | 'complete' | 'forgotten' }>): void {
     this.#waitedSinceLastNs = this.waitedSinceLastNs(event.atNs);
     this.#countedToNs = Math.max(this.#countedToNs, event.atNs);
@@ -31,12 +31,15 @@ export class Acknowledgements {
     }
   }
 
-  /** How long operations have been in flight between the latest acknowledgement and `nowNs`. */
+  /** Returns how long operations have been in flight between the latest acknowledgement and `nowNs`. */
   waitedSinceLastNs(nowNs: Nanoseconds): Nanoseconds {
     return this.#waitedSinceLastNs + (this.#inFlight.size > 0 ? Math.max(0, nowNs - this.#countedToNs) : 0);
   }
 
-  /** Keeps the last acknowledgement before that time, so that a wait across it can still be measured. */
+  /**
+   * Discards acknowledgements before `beforeNs`, except the last one, so that a wait that spans `beforeNs`
+   * can still be measured.
+   */
   forget(beforeNs: Nanoseconds): void {
     const first = Math.max(0, firstAbove(this.#atNs, beforeNs) - 1);
     this.#atNs = this.#atNs.slice(first);
@@ -59,7 +62,10 @@ export class Acknowledgements {
   }
 }
 
-/** Position of the first element greater than `bound` in an ascending array; its length if there is none. */
+/**
+ * Returns the index of the first element greater than `bound` in a sorted array, or its length if there is
+ * none.
+ */
 function firstAbove(ascending: readonly number[], bound: number): number {
   let low = 0;
   let high = ascending.length;

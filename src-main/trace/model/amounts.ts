@@ -1,6 +1,9 @@
-/** Sizes and durations in words: a thousand bytes are a kilobyte, and what rounds up to a whole of the next unit is told in that. */
+/**
+ * Formats sizes and durations. Sizes use decimal units (1 kB is 1,000 bytes). A value that rounds up to the
+ * next unit is shown in that unit.
+ */
 
-/** `412 B`, `4.1 kB`, `0.4 MB`, `2.50 GB`. */
+/** Formats a size in bytes: `412 B`, `4.1 kB`, `0.4 MB`, `2.50 GB`. */
 export function sizeText(bytes: number): string {
   if (Math.round(bytes) < 1_000) return `${Math.round(bytes)} B`;
   if (Math.round(bytes / 1e2) < 1_000) return `${(bytes / 1e3).toFixed(1)} kB`;
@@ -15,24 +18,24 @@ const UNITS = [
   ['GB', 1e9],
 ] as const;
 
-/** `300 kB`, `750 MB`, `1.5 GB`: as somebody would type it. */
+/** Formats a size without trailing zeros, as a user would type it: `300 kB`, `750 MB`, `1.5 GB`. */
 export function shortSizeText(bytes: number): string {
   const tenths = (unit: number): number => Math.round((bytes / unit) * 10);
   const [name, unit] = UNITS.find(([, size]) => tenths(size) < 10_000) ?? ['GB', 1e9];
   return `${tenths(unit) / 10} ${name}`;
 }
 
-/** `0.4 s`, `12.4 s`, `3 min 20 s`, `2 h 5 min`. */
+/** Formats a duration given in nanoseconds: `0.4 s`, `12.4 s`, `3 min 20 s`, `2 h 5 min`. */
 export function spanText(ns: number): string {
   return inUnits(ns, 1);
 }
 
-/** `12 s`, `3 min 20 s`: for a time that is only estimated. */
+/** Formats an estimated duration, rounded to whole seconds: `12 s`, `3 min 20 s`. */
 export function wholeSpanText(ns: number): string {
   return inUnits(ns, 0);
 }
 
-/** @param digits of seconds, below a minute */
+/** @param digits The number of decimal places for durations under a minute. */
 function inUnits(ns: number, digits: number): string {
   const seconds = Math.round((ns / 1e9) * 10 ** digits) / 10 ** digits;
   if (seconds < 60) return `${seconds.toFixed(digits)} s`;
@@ -42,7 +45,7 @@ function inUnits(ns: number, digits: number): string {
   return `${Math.floor(minutes / 60)} h ${minutes % 60} min`;
 }
 
-/** `0.16 ms`, `4.3 ms`, `493 ms`, `1,204 ms`. */
+/** Formats a duration given in milliseconds: `0.16 ms`, `4.3 ms`, `493 ms`, `1,204 ms`. */
 export function millisecondsText(ms: number): string {
   const decimals = millisecondsDecimals(ms);
   return `${decimals > 0 ? ms.toFixed(decimals) : grouped(ms)} ms`;
@@ -54,7 +57,7 @@ export function millisecondsDecimals(ms: number): number {
   return Math.round(ms * 10) < 1_000 ? 1 : 0;
 }
 
-/** `12,031`. */
+/** Rounds a number to an integer and adds thousands separators: `12,031`. */
 export function grouped(value: number): string {
   return String(Math.round(value)).replace(/\B(?=(\d{3})+(?!\d))/g, ',');
 }

@@ -1,14 +1,17 @@
-/** How far a ballot of Paxos has come at a moment: who answered in each of its phases. */
+/** The progress of a Paxos ballot at a point in time: which acceptors have replied in each phase. */
 import type { LogIndex, NodeId, Term } from '../../consensus/replica.ts';
 import type { BallotRow } from './ballots.ts';
 
-/** `given`: the node has promised or accepted, and the proposer does not count it yet; `refused`: it said no, and not yes since. */
+/**
+ * The state of an acceptor's reply. `given` means that the acceptor has promised or accepted, but the
+ * proposer has not counted the reply yet. `refused` means that its latest reply was a rejection.
+ */
 export type AnswerStage = 'counted' | 'given' | 'refused' | 'awaited';
 
 export interface BallotPhase {
-  /** So many answers are a quorum. */
+  /** The number of replies that form a quorum. */
   needed: number;
-  /** One a voter: first those that are counted, in the order in which they came. */
+  /** One item per voter. Counted replies come first, in order of arrival. */
   answers: { node: NodeId; stage: AnswerStage }[];
 }
 
@@ -18,9 +21,9 @@ export interface SlotSpan {
 }
 
 export interface TakenUp {
-  /** Slots that the leader proposed again, with the value that an earlier ballot had begun. */
+  /** Slots in which the leader re-proposed a value from an earlier ballot. */
   again: SlotSpan[];
-  /** Slots in which nobody knew a value. */
+  /** Slots that the leader filled with no-ops because no acceptor reported a value. */
   noOps: SlotSpan[];
 }
 
@@ -28,12 +31,15 @@ export interface BallotAnswers {
   ballot: Term;
   proposer: NodeId;
   promises: BallotPhase;
-  /** The one whose acceptances are told; null before the ballot proposes anything, and where a snapshot took the place of all of it. */
+  /**
+   * The slot that `acceptances` refers to. Null if the ballot has not proposed anything yet, or if a snapshot
+   * has replaced all its slots.
+   */
   slot: LogIndex | null;
   /** The nodes that accepted the value in that slot. */
   acceptances: BallotPhase;
   /** Null until the ballot is won. */
   takenUp: TakenUp | null;
-  /** What became of it, where nobody leads. */
+  /** The ballot's outcome. Present only in basic Paxos. */
   course?: BallotRow;
 }

@@ -1,9 +1,15 @@
-/** Ballots where nobody leads: each node proposes in ballots of its own, one after another, each for one slot. Pure. */
+/**
+ * Reconstructs the ballots of basic Paxos from events. Each node runs its own ballots one at a time, and each
+ * ballot is for one slot. Pure.
+ */
 import type { LogIndex, NodeId, Term } from '../../consensus/replica.ts';
 import type { EventId, Nanoseconds, TraceEvent } from './events.ts';
 import { eventId } from './events.ts';
 
-/** How a ballot ended. given-up: somebody else's value was chosen in its slot; died: its proposer's process ended. */
+/**
+ * How a ballot ended. `outbid`: a higher ballot preempted it. `given-up`: another value was chosen in its
+ * slot. `died`: the proposer's process exited.
+ */
 export type BallotEnd = 'chosen' | 'outbid' | 'given-up' | 'died';
 
 export interface BallotRow {
@@ -11,34 +17,34 @@ export interface BallotRow {
   proposer: NodeId;
   slot: LogIndex;
   begunNs: Nanoseconds;
-  /** Null while it goes on. */
+  /** Null while the ballot is in progress. */
   endedNs: Nanoseconds | null;
   end: BallotEnd | null;
-  /** The ballot that outbid it. */
+  /** The higher ballot that preempted this one. */
   by: Term | null;
-  /** How long its proposer waits after the defeat. */
+  /** The proposer's backoff after it was preempted. */
   pauseMs: number;
   /** Null until enough acceptors have promised. */
   value: ProposedValue | null;
-  /** Why it ended so; while it goes on, why it began. */
+  /** Why the ballot ended or, while it is in progress, why it started. */
   reason: string;
-  /** By which it ended, or began. */
+  /** The event that ended the ballot or, while it is in progress, started it. */
   event: EventId;
 }
 
 export interface ProposedValue {
   proposedNs: Nanoseconds;
-  /** Why this one. */
+  /** Why the proposer picked this value. */
   reason: string;
   /** True if no acceptor reported a value, so the proposer was free to propose its own. */
   isOwn: boolean;
-  /** Whose client asked for it; null where the trace does not tell. */
+  /** The node whose client requested the value, or null if the trace does not record it. */
   from: NodeId | null;
-  /** `put lamp on`; null likewise. */
+  /** The command, such as `put lamp on`, or null if the trace does not record it. */
   command: string | null;
 }
 
-/** So many ballots of a node ended in a stretch. */
+/** The number of a node's ballots that ended in a time range, by outcome. */
 export interface BallotCrowd {
   node: NodeId;
   fromNs: Nanoseconds;
@@ -47,7 +53,7 @@ export interface BallotCrowd {
   outbid: number;
 }
 
-/** What a node's ballots came to over the whole run. */
+/** The number of a node's ballots over the whole run, by outcome. */
 export interface BallotCount {
   node: NodeId;
   chosen: number;
@@ -56,19 +62,22 @@ export interface BallotCount {
 
 export type Proposal = Extract<TraceEvent, { kind: 'ballot' }>;
 
-/** Puts ballots together. Feed it the events of a run, or from before a node's ballot began, in their order. */
+/**
+ * Builds ballot rows from events. Pass the events in trace order, starting no later than the start of the
+ * first ballot of interest.
+ */
 export class BallotFold {
   readonly rows: BallotRow[] = [];
   readonly #open = new Map<NodeId, BallotRow>();
   readonly #last = new Map<NodeId, BallotRow>();
   readonly #valueOf: (proposal: Proposal) => Pick<ProposedValue, 'from' | 'command'>;
 
-  /** @param valueOf looks up what a `proposed` event proposes */
+  /** @param valueOf Looks up the value that a `proposed` event refers to. */
   constructor(valueOf: (proposal: Proposal) => Pick<ProposedValue, 'from' | 'command'>) {
     this.#valueOf = valueOf;
   }
 
-  /** Proposers whose ballot goes on. */
+  /** The proposers that have a ballot in progress. */
   get open(): NodeId[] {
     return [...this.#open.keys()];
   }
@@ -108,7 +117,7 @@ export class BallotFold {
   #die(node: NodeId, event: TraceEvent): void {
     const row = this.#open.get(node);
     const last = this.#last.get(node);
-    // It waits no longer.
+    // The backoff ends early when the process exits.
     if (last !== undefined && last.endedNs !== null)
       last.pauseMs = Math.min(last.pauseMs, (event.atNs - last.endedNs) / 1e6);
     if (row !== undefined) this.#end(row, 'died', event, 'the process of its proposer ended');

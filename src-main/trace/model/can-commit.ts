@@ -1,16 +1,16 @@
-/** The one definition of whether a leader can commit. The trace, the experiments and the window all use it. */
+/** Defines whether a leader can commit. The trace, the experiments and the UI all share this definition. */
 import type { Configuration, NodeId, Term } from '../../consensus/replica.ts';
 import { linkName } from './faults/links.ts';
 import { stopsLink, type RecordedEffect } from './faults/stopping.ts';
 import { suffice } from './quorums.ts';
 
 export interface CommitConditions {
-  /** The term of a node that is running; undefined if it is down, paused or unknown. */
+  /** Returns the term of a running node, or undefined if the node is down, paused or unknown. */
   termIfRunning(node: NodeId): Term | undefined;
   readonly faults: readonly (RecordedEffect & { readonly targets: readonly string[] })[];
   /** The leader's own configuration, if it is known. */
   readonly configuration: Pick<Configuration, 'voters' | 'outgoing'> | null | undefined;
-  /** All of these vote if the configuration is unknown. */
+  /** The nodes that count as voters if the configuration is unknown. */
   readonly nodes: readonly NodeId[];
   /** How many voters, including the leader, must store an entry; 0 means a majority. */
   readonly quorum: number;

@@ -1,4 +1,7 @@
-/** What each measure of a run needs from its trace, and whether its value is therefore exact, a lower bound or unknown. Pure. */
+/**
+ * Defines what each measure needs from a trace, and from that whether its value is exact, a lower bound or
+ * unknown. Pure.
+ */
 import type { Aspect, Coverage } from './coverage.ts';
 import type { RunCosts } from './figures.ts';
 import type { ElectionRow } from './rows.ts';
@@ -20,7 +23,10 @@ function countOf(aspect: Aspect): MeasureNeeds {
   return { some: [aspect], exact: [aspect] };
 }
 
-/** If a fault is not recorded, the loss of the leader shows only when another node reacts, which is later. */
+/**
+ * What each measure needs from a trace. Without recorded faults, the loss of a leader is visible only when
+ * another node reacts, so some durations become lower bounds.
+ */
 export const MEASURE_NEEDS = {
   duration: { timed: true },
   seed: { some: ['setup'] },
@@ -48,7 +54,7 @@ export const MEASURE_NEEDS = {
 } as const satisfies Record<string, MeasureNeeds>;
 export type RunMeasure = keyof typeof MEASURE_NEEDS;
 
-/** The measure that each cost of a run is an instance of. */
+/** Maps each cost metric to the measure that determines its certainty. */
 export const COST_MEASURES: Readonly<Record<keyof RunCosts, RunMeasure>> = {
   messages: 'messageCost',
   bytes: 'byteCost',
@@ -71,16 +77,20 @@ export function certaintyFor(
   return exact.every(isFull) ? 'exact' : 'at-least';
 }
 
-/** A lower bound below this says nothing: it is a count of zero, or less than a millisecond. */
+/** A lower bound below this value (a count of zero, or less than a millisecond) carries no information. */
 const BOUND_MIN = 1;
 
-/** @param value the measured value, if there is one. A lower bound of zero is reported as unknown. */
+/**
+ * Returns whether a measure is exact, a lower bound or unknown, given the trace's coverage.
+ *
+ * @param value The measured value, if any. A lower bound of zero is reported as unknown.
+ */
 export function certaintyOf(measure: RunMeasure, coverage: Coverage, value: number | null = null): Certainty {
   const certainty = certaintyFor(MEASURE_NEEDS[measure], coverage);
   return certainty === 'at-least' && value !== null && value < BOUND_MIN ? 'unknown' : certainty;
 }
 
-/** Whether the trace shows for how long the previous leader was gone before this election began. */
+/** True if the trace shows how long it took to detect the loss of the previous leader. */
 export function isDetectionKnown(
   { detectionMs }: Pick<ElectionRow, 'detectionMs'>,
   coverage: Coverage,

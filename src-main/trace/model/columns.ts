@@ -1,6 +1,9 @@
-/** Many rows of one form on their way to another process: field by field they are half as long as row by row, and sooner written and read. Pure. */
+/**
+ * Converts rows to a columnar layout for transfer between processes. This halves the size and is faster to
+ * serialize and parse. Pure.
+ */
 
-/** Where there are no rows there are no fields. */
+/** Rows stored as one array per field. An empty list of rows has no fields. */
 export type Columns<Row> = { [Field in keyof Row]?: Row[Field][] };
 
 export function inColumns<Row extends object>(rows: readonly Row[]): Columns<Row> {

@@ -1,4 +1,4 @@
-/** Commands as a window may send them. */
+/** Validates the commands that the UI sends to a running cluster. */
 import { z } from 'zod';
 import type { Command } from './commands.ts';
 import { faultSchema } from './faults/fault-schema.ts';
@@ -11,7 +11,10 @@ const id = z.string().min(1).max(80);
 
 const asked = { node: node.optional(), only: z.boolean().optional() };
 
-/** Options of running nodes are for scenarios: their forms are not known here. */
+/**
+ * The schema of a command. It excludes `set-options`, which only scenarios use and whose schemas are not
+ * available in this layer.
+ */
 export const commandSchema: z.ZodType<Exclude<Command, { kind: 'set-options' }>> = z.discriminatedUnion(
   'kind',
   [

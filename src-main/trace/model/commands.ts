@@ -1,20 +1,29 @@
-/** What can be done to a cluster that runs, whoever asks: a window, a scenario, a nemesis. Each command is recorded as an operator event. */
+/**
+ * The commands that the UI, a scenario or a nemesis can send to a running cluster. Each command is recorded
+ * as an `operator` event.
+ */
 import type { OptionChanges } from '../../consensus/protocols.ts';
 import type { ChainHash, LogIndex, NodeId, OperationId, ReadMode } from '../../consensus/replica.ts';
 import type { EventId, FaultId, MessageId, Nanoseconds } from './events.ts';
 import type { Fault } from './faults/fault.ts';
 import type { WorkloadAsked } from './workload.ts';
 
-/** As `MembershipChange` of the replica contract; the lab knows the disks. */
+/** Like `MembershipChange` in the replica contract, but without the storage id, which the lab fills in. */
 export interface WantedChange {
   kind: 'add-voter' | 'add-learner' | 'remove';
   node: NodeId;
 }
 
-/** How a read is answered: by an entry in the log, by ReadIndex, from the leader's lease, or by whichever node is asked, however old. */
+/**
+ * How a read is served: through the log, with ReadIndex, under the leader's lease, or from the local state of
+ * any node (possibly stale).
+ */
 export type ReadHow = 'log' | ReadMode | 'stale';
 
-/** Which node takes an operation: asked first, and with `only` alone, so that what it refuses stays refused. A stale read is always so. */
+/**
+ * Selects the node that an operation is sent to first. With `only`, the client does not retry on other nodes.
+ * Stale reads always behave as if `only` were set.
+ */
 export interface AskedNode {
   node?: NodeId;
   only?: boolean;
@@ -24,100 +33,120 @@ export type Command =
   | { kind: 'kill'; node: NodeId }
   | { kind: 'pause'; node: NodeId }
   | { kind: 'resume'; node: NodeId }
-  /** Starts a dead node again on its own disk; a running one is killed first. */
+  /** Restarts a node from its own disk. A running node is killed first. */
   | { kind: 'restart'; node: NodeId }
-  /** Copies its disk as it stands; the fault `stale-disk` puts the copy back. */
+  /** Copies the node's disk. The `stale-disk` fault restores this copy. */
   | { kind: 'copy-disk'; node: NodeId }
-  /** Orderly stop. */
+  /** Shuts the node down gracefully. */
   | { kind: 'stop'; node: NodeId }
-  /** This node times out now. */
+  /** Makes the node start an election immediately. */
   | { kind: 'campaign'; node: NodeId }
-  /** The leader hands over to this node. Commands that need the replicas' consent are answered when they are done or refused. */
+  /**
+   * Transfers leadership to the node. Commands that need the replicas' agreement return once they have
+   * completed or been rejected.
+   */
   | { kind: 'transfer'; node: NodeId }
-  /** This node saves a snapshot and compacts its log. */
+  /** Makes the node save a snapshot and compact its log. */
   | { kind: 'snapshot'; node: NodeId }
   | {
       kind: 'change-membership';
       changes: WantedChange[];
-      /** auto unless said otherwise; see `OperatorInput` of the replica contract. */
+      /** Defaults to `auto`. See `OperatorInput` in the replica contract. */
       transition?: 'auto' | 'simple' | 'joint' | 'joint-explicit';
-      /** false: the leader is asked once, and nobody waits for what comes of it. */
+      /** If false, the request is sent to the leader once and the command does not wait for the result. */
       awaited?: false;
     }
   | { kind: 'leave-joint' }
-  /** Starts a node under this name, which is free or was removed, and takes it in. */
+  /** Starts a node and adds it to the cluster. The name must be unused or belong to a removed node. */
   | { kind: 'add-node'; node: NodeId; as: 'learner' | 'voter' }
-  /** Takes the node out, then stops its process. */
+  /** Removes the node from the cluster, then stops its process. */
   | { kind: 'remove-node'; node: NodeId }
-  /** Makes a learner a voter once it has caught up. */
+  /** Promotes a learner to voter once it has caught up. */
   | { kind: 'promote'; node: NodeId }
   | { kind: 'demote'; node: NodeId }
-  /** The node gets an empty disk and comes back on it as a learner. */
+  /** Gives the node an empty disk, with which it rejoins as a learner. */
   | { kind: 'replace-node'; node: NodeId }
-  /** A follower forgets who leads, so that it may vote for another at once. */
+  /** Makes a follower forget its leader, so that it can vote for another node immediately. */
   | { kind: 'forget-leader'; node: NodeId }
-  /** Every node goes by other timers and options from now on. */
+  /** Changes the timers and options of every node. */
   | { kind: 'set-options'; options: OptionChanges }
-  /** Begins a fault, for `forMs` or until it is ended. Answered when it acts. */
+  /** Injects a fault that lasts for `forMs`, or until it is healed. Returns once the fault is active. */
   | { kind: 'inject'; fault: Fault; forMs?: number }
   | { kind: 'end-fault'; fault: FaultId }
-  /** What the doors of `node` hold: by ids, the one that has waited longest, or all. `twice`: delivered, and a copy stays held. */
+  /**
+   * Releases messages held for `node`: by id, the oldest one, or all. `twice` delivers a message and keeps a
+   * copy held.
+   */
   | { kind: 'release'; node: NodeId; which: MessageId[] | 'next' | 'all'; how: 'deliver' | 'drop' | 'twice' }
-  /** Freezes every clock and holds every message, as faults like others; off: lets all go on. */
+  /**
+   * Turns step-by-step mode on or off. The mode uses ordinary faults to freeze every clock and hold every
+   * message.
+   */
   | { kind: 'stepping'; on: boolean }
-  /** Delivers the held message that has waited longest in the whole cluster. */
+  /** Delivers the oldest held message in the whole cluster. */
   | { kind: 'step' }
-  /** Freezes the cluster, as `stepping` does, as soon as a check finds something new; `stepping` off lets it go on. */
+  /**
+   * Freezes the cluster, like `stepping`, as soon as a check reports a new finding. Turning `stepping` off
+   * resumes it.
+   */
   | { kind: 'stop-at-finding'; on: boolean }
-  /** Ends every fault: resumes paused nodes, restarts dead ones; says which refused to start, and why. */
+  /**
+   * Heals every fault, resumes paused nodes and restarts nodes that are down. Reports any node that fails to
+   * start, and why.
+   */
   | { kind: 'heal' }
-  /** Unless said: 100 keys, values of 128 bytes, no reads, and no rate. */
+  /** Sets the client workload. Defaults: 100 keys, 128-byte values, no reads and no rate limit. */
   | ({ kind: 'workload' } & WorkloadAsked)
   | ({ kind: 'put'; key: string; value: string } & AskedNode)
-  /** `read`: how; absent: as the cluster's options say. `stale` is `read: 'stale'`. */
+  /**
+   * `read` selects the read mode and defaults to the cluster's option. `stale: true` means `read: 'stale'`.
+   */
   | ({ kind: 'get'; key: string; read?: ReadHow; stale?: boolean } & AskedNode)
   | ({ kind: 'delete'; key: string } & AskedNode)
   | ({ kind: 'cas'; key: string; expected: string; value: string } & AskedNode);
 
-/** What is told in the same place and does nothing to the cluster. */
+/** An annotation that is recorded as an `operator` event but does not affect the cluster. */
 export type Note =
-  /** Somebody waits for something; what is seen from here on counts. */
+  /** A scenario starts waiting for a condition. Only later events can satisfy it. */
   | { kind: 'wait'; until: string }
-  /** What follows ends the run, and counts for no figure. */
+  /** The run starts shutting down. Later events are excluded from all metrics. */
   | { kind: 'end' }
-  /** From here on these stay healthy and connected, and something new is committed within the bound. */
+  /** From now on the `healthy` nodes stay up and connected, and must commit a new entry within `boundMs`. */
   | { kind: 'stable-phase'; healthy: NodeId[]; rest?: NodeId[]; boundMs?: number; calmMs?: number }
-  /** From here on the run is no longer that of another one. */
+  /** This run was forked from another run and diverges from it here. */
   | ({ kind: 'fork'; from: RunMoment } & ForkDetails)
-  /** These nodes came up with the entries that were committed in the first run. */
+  /** The nodes in `same` started with the entries that were committed in the original run. */
   | { kind: 'fork-checked'; index: LogIndex; hash: ChainHash; same: NodeId[] }
-  /** What was prepared is ready: from here on the cluster is whoever does the exercise. */
+  /** The setup of an exercise is complete, and the student now controls the cluster. */
   | { kind: 'hand-over'; exercise: string; played?: string; drawn?: number }
-  /** A guess of whoever does the exercise: the place of the choice, from 1 on. */
+  /** The student answered a question. `choice` is the 1-based index of the selected option. */
   | { kind: 'answer'; question: string; choice: number }
-  /** The event that should not have been, says whoever does the exercise; `of` is what its node did with it. Without them: the lab shows it. */
+  /**
+   * The student submitted `event` as the one that breaks a rule; `of` is the input that its node was
+   * processing. If both are absent, the student asked for the solution.
+   */
   | { kind: 'point'; event?: EventId; of?: EventId }
-  /** So many hints have been read. */
+  /** The student has read this number of hints. */
   | { kind: 'hint'; hint: number }
-  /** Somebody who does the exercise waits for help, or no longer. */
+  /** The student asked for help, or withdrew the request. */
   | { kind: 'stuck'; on: boolean }
-  /** A caption for those who watch. */
+  /** A caption to show to viewers of the run. */
   | { kind: 'say'; text: string }
-  /** A step that was refused before it came to a command. */
+  /** A scenario step that was rejected before it produced a command. */
   | { kind: 'scenario-step'; step: string }
-  /** What was no command at all, as far as it is kept. */
+  /** Input that could not be parsed as a command, possibly truncated. */
   | { kind: 'unreadable'; text: string };
 
 export type RecordedCommand = Command | Note;
 
-/** A moment of a run that another one was forked from. */
+/** The run and time that a fork started from. */
 export interface RunMoment {
   readonly runId: string;
   readonly title: string;
   readonly atNs: Nanoseconds;
 }
 
-/** How a run goes on that was forked; of processes also what its nodes began with. */
+/** The settings of a forked run. A fork onto real processes also records the nodes' initial state. */
 interface ForkDetails {
   readonly options?: object;
   readonly seed?: number;
@@ -132,9 +161,9 @@ interface ForkDetails {
 export interface CommandResult {
   /** What happened, in one sentence. */
   text: string;
-  /** The fault that began. */
+  /** The fault that the command injected. */
   fault?: FaultId;
-  /** For key-value commands. */
+  /** The result of a key-value command. */
   operation?: {
     id: OperationId;
     outcome: 'ok' | 'fail' | 'unknown';

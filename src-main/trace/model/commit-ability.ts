@@ -5,7 +5,7 @@ import type { EventKind, FaultId, TraceEvent } from './events.ts';
 import { endsOf } from './faults/links.ts';
 import { stopsMessages, type RecordedEffect } from './faults/stopping.ts';
 
-/** Each may change who could commit; all of them are rare. */
+/** The kinds of events that can change which leader can commit. All of them are infrequent. */
 export const ABILITY_KINDS = [
   'run-started',
   'node-started',
@@ -28,43 +28,52 @@ interface Member {
   isLeader: boolean;
   term: Term;
   configuration: Configuration | null;
-  /** The configuration stands in the log up to here. */
+  /** The last log index that is known to include `configuration`. */
   configuredAt: LogIndex;
 }
 
 /** A fault that stops messages. */
 interface Cut extends RecordedEffect {
   readonly links: readonly string[];
-  /** The links on which it acts now. Each receiver applies and lifts it separately. */
+  /** The links on which the fault is active now. Each receiver applies and lifts it separately. */
   targets: readonly string[];
 }
 
-/** The node is killed as soon as one of these begins. A kill at a point, or a loss of power, waits for its moment. */
+/**
+ * Fault types that kill the node as soon as they start. A kill at a failpoint and a power loss take effect
+ * later.
+ */
 const KILLING: ReadonlySet<string> = new Set(['kill', 'bit-rot', 'stale-disk', 'wiped-disk']);
 
 export class CommitAbility {
   readonly #members = new Map<NodeId, Member>();
   readonly #cuts = new Map<FaultId, Cut>();
-  /** Nodes that a fault stops. Any other that ends in order ends with the run, which takes no leader away. */
+  /**
+   * Nodes that a `stop` fault is shutting down. Any other graceful shutdown is part of the end of the run and
+   * does not count as losing a leader.
+   */
   readonly #stopping = new Set<NodeId>();
-  /** They count as voters where no configuration was recorded. */
+  /** The nodes that count as voters if no configuration was recorded. */
   #nodes: readonly NodeId[] = [];
-  /** The highest term in which somebody took office: a quorum has left the earlier ones. */
+  /** The highest term in which a leader was elected. A quorum has moved past all earlier terms. */
   #termWon: Term = 0;
   #leader: NodeId | null = null;
   readonly #quorum: number;
 
-  /** @param quorum how many voters, the leader among them, must hold what is committed; 0: a majority */
+  /**
+   * @param quorum How many voters, including the leader, must store an entry to commit it; 0 means a
+   *   majority.
+   */
   constructor(quorum = 0) {
     this.#quorum = quorum;
   }
 
-  /** The leader that could commit now. */
+  /** The leader that can commit now, or null if there is none. */
   get leader(): NodeId | null {
     return this.#leader;
   }
 
-  /** Whether that node holds the office of a leader, able to commit or not. */
+  /** True if the node has the leader role, whether or not it can commit. */
   leads(node: NodeId): boolean {
     return this.#members.get(node)?.isLeader ?? false;
   }
@@ -103,7 +112,7 @@ export class CommitAbility {
         if (event.to === 'leader') this.#termWon = Math.max(this.#termWon, event.term);
         break;
       case 'term':
-        // An office ends with its term, though the change of role is said a moment later.
+        // Leadership ends with the term, although the role change is recorded slightly later.
         this.#member(event.source).isLeader = false;
         this.#member(event.source).term = event.to;
         break;
@@ -126,7 +135,10 @@ export class CommitAbility {
     this.#leader = this.#find();
   }
 
-  /** A node that only now is heard of ran all the time: its start is not in the trace. */
+  /**
+   * Returns the node's state. A node whose start is not in the trace is assumed to have been running all
+   * along.
+   */
   #member(node: NodeId): Member {
     const known = this.#members.get(node);
     if (known !== undefined) return known;
@@ -142,7 +154,10 @@ export class CommitAbility {
     return member;
   }
 
-  /** A node may learn that one configuration is committed when it goes by the next already. */
+  /**
+   * Updates a node's configuration. Ignores the commit of an older configuration if the node already uses a
+   * newer one.
+   */
   #configure(member: Member, event: Extract<TraceEvent, { kind: 'configuration' }>): void {
     if (event.index < member.configuredAt && event.stage === 'committed') return;
     member.configuration = event.configuration;

@@ -1,18 +1,22 @@
 /**
- * The course of a run: per source, in its own order, the events that matter when two runs are compared. Times, processes, causes and
- * the words of reasons are left out; who did what, in which order, on which entries is what remains. Pure.
+ * The outline of a run: for each source, the sequence of events that matter when two runs are compared. It
+ * keeps what each node did, in which order and on which entries, and omits times, process ids, causes and
+ * reason texts. Pure.
  */
 import type { EventId, EventKind, Nanoseconds, TraceEvent } from './events.ts';
 
-/** elections: roles, terms, votes, membership, faults; everything: the log as well. */
+/**
+ * Which events an outline includes. `elections` covers roles, terms, votes, membership and faults;
+ * `everything` adds log events.
+ */
 export type CourseScope = 'elections' | 'everything';
 
 export interface CourseStep {
   id: EventId;
   atNs: Nanoseconds;
-  /** What is compared: equal for equal steps. */
+  /** The comparison key. Equivalent steps have equal keys. */
   key: string;
-  /** One sentence for a person. */
+  /** A one-sentence description of the step. */
   text: string;
 }
 
@@ -40,12 +44,12 @@ const LOG_KINDS = [
   'compact',
 ] as const satisfies readonly EventKind[];
 
-/** Kinds among which the steps of a course are found. */
+/** Returns the kinds of events that can be steps of an outline. */
 export function courseKinds(scope: CourseScope): readonly EventKind[] {
   return scope === 'elections' ? ELECTION_KINDS : [...ELECTION_KINDS, ...LOG_KINDS];
 }
 
-/** What is compared of an event; undefined for one that is no step of a course. */
+/** Returns an event's comparison key, or undefined if the event is not part of the outline. */
 export function courseKey(event: TraceEvent, scope: CourseScope): string | undefined {
   return electionKey(event) ?? (scope === 'everything' ? logKey(event) : undefined);
 }
@@ -92,7 +96,7 @@ function logKey(event: TraceEvent): string | undefined {
     case 'commit':
       return `commit ${event.from}-${event.to} ${event.hash}`;
     case 'snapshot':
-      // Chunks come and go as the network lets them; what counts is that one was saved or taken over.
+      // Chunk transfer depends on network timing, so only saving and installing a snapshot are compared.
       return event.stage === 'saved' || event.stage === 'installed'
         ? `snapshot ${event.stage} ${event.index} ${event.term} ${event.hash}`
         : undefined;
@@ -103,7 +107,7 @@ function logKey(event: TraceEvent): string | undefined {
   }
 }
 
-/** JSON with the keys of every object in order, so that equal values give equal text. */
+/** Serializes a value as JSON with sorted keys, so that equal values give equal strings. */
 function plain(value: unknown): string {
   return JSON.stringify(value, (_key, part: unknown) =>
     typeof part === 'object' && part !== null && !Array.isArray(part)
@@ -112,7 +116,10 @@ function plain(value: unknown): string {
   );
 }
 
-/** Folds keys into one text of 16 digits: equal sequences give equal digests, others (but for one in 2^64) not. */
+/**
+ * Hashes a sequence of keys into 16 hex digits. Different sequences collide with a probability of about 1 in
+ * 2^64.
+ */
 export class CourseDigest {
   #low = 0x811c9dc5;
   #high = 0x9e3779b9;
@@ -121,11 +128,12 @@ export class CourseDigest {
     let [low, high] = [this.#low, this.#high];
     for (let at = 0; at < key.length; at++) {
       const code = key.charCodeAt(at);
-      // FNV-1a and, beside it, a multiplicative hash of another odd constant that sees the first one's bits.
+      // The low half is FNV-1a. The high half is a multiplicative hash with another odd constant, mixed with
+      // the low half.
       low = Math.imul(low ^ code, 0x01000193);
       high = Math.imul((high ^ code) + (low >>> 15), 0x85ebca6b);
     }
-    // The end of a key counts: `ab`, `c` is not `a`, `bc`.
+    // Hash the key boundary too, so that `ab`, `c` differs from `a`, `bc`.
     this.#low = Math.imul(low ^ 0x1_0000, 0x01000193);
     this.#high = Math.imul(high ^ (high >>> 13) ^ 0x1_0000, 0xc2b2ae35);
   }

@@ -1,6 +1,9 @@
-/** What a trace observed of its run. The producer of a trace sets it in the run header; checks, measures and views read it. Pure. */
+/**
+ * Coverage describes which aspects of a run a trace recorded. The producer of a trace stores it in the run
+ * header, and checks, measures and views read it. Pure.
+ */
 
-/** The aspects of a run that a trace can observe, each with the noun phrase that messages use for it. */
+/** The aspects of a run that a trace can record, each with its display name. */
 export const ASPECT_NAMES = {
   roles: 'roles',
   terms: 'terms',
@@ -36,12 +39,12 @@ export type TimeQuality = (typeof TIME_QUALITIES)[number];
 
 export type Coverage = Readonly<Record<Aspect, Extent>> & { readonly times: TimeQuality };
 
-/** A coverage with the given entries. Everything else is not observed. */
+/** Returns a coverage with the given entries. All other aspects are marked as not recorded. */
 export function observing(observed: Partial<Coverage>): Coverage {
   return { ...everyAspect('none'), times: 'none', ...observed };
 }
 
-/** The coverage of the lab's own nodes, real or simulated. */
+/** The coverage of traces recorded by the lab's own nodes, real or simulated. */
 export const FULL_COVERAGE: Coverage = { ...everyAspect('full'), times: 'exact' };
 
 function everyAspect(extent: Extent): Record<Aspect, Extent> {
@@ -60,7 +63,7 @@ export function isClientHistory({ clients, roles }: Coverage): boolean {
   return clients !== 'none' && roles === 'none';
 }
 
-/** Whether the trace is that of a Raft library: it records every step of the protocol, and no clients. */
+/** True if the trace comes from a Raft library: it records every protocol step, but no clients. */
 export function isProtocolTrace({ clients, roles, terms, votes, messages, commits }: Coverage): boolean {
   return clients === 'none' && [roles, terms, votes, messages, commits].every((extent) => extent === 'full');
 }
@@ -78,7 +81,7 @@ const TIME_NOTES: Readonly<Record<TimeQuality, readonly string[]>> = {
   none: ['The source has no timestamps, so durations are unknown.'],
 };
 
-/** Sentences that say what the trace lacks. Empty if the coverage is full. */
+/** Returns sentences that describe what the trace is missing. The list is empty if coverage is full. */
 export function coverageNotes(coverage: Coverage): string[] {
   const note = (label: string, extent: Extent): string[] => {
     const aspects = ASPECTS.filter((aspect) => coverage[aspect] === extent);

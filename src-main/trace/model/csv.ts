@@ -1,26 +1,29 @@
-/** Comma-separated values (RFC 4180), as spreadsheets and programs read them. */
+/** Writes comma-separated values (RFC 4180) for spreadsheets and other programs. */
 import { replaceUnprintable } from './text.ts';
 
 export type Cell = string | number | bigint | null;
 
-/** A spreadsheet takes a text that begins like this for a formula, and a text may be anybody's. */
+/**
+ * Spreadsheets treat a cell that starts like this as a formula. Cell text is untrusted, so it must be
+ * escaped.
+ */
 const FORMULA = /^[=+@\t\r-](?!$)/;
 
-/** One line, its end included. */
+/** Formats one row, including the line ending. */
 export function csvLine(cells: readonly Cell[]): string {
   return `${cells.map(csvField).join(',')}\r\n`;
 }
 
-/** At the beginning of a file with more than ASCII: without it a spreadsheet takes letters of other alphabets for something else. */
+/** The byte order mark. Without it, spreadsheets decode non-ASCII characters incorrectly. */
 export const CSV_MARK = '\uFEFF';
 
-/** As a spreadsheet opens it. */
+/** Adds a byte order mark if a spreadsheet needs one to decode the text. */
 export function csvFile(text: string): string {
-  // Programs trip over the mark, so a text that does without has none.
+  // The mark confuses some programs, so it is omitted for pure ASCII.
   return /[^\p{ASCII}]/u.test(text) ? `${CSV_MARK}${text}` : text;
 }
 
-/** For standard output, which may be a terminal: replaces control characters, and keeps the line endings. */
+/** Makes CSV safe to print to a terminal by replacing control characters. Line endings are preserved. */
 export function printableCsv(text: string): string {
   return text.split('\r\n').map(replaceUnprintable).join('\r\n');
 }

@@ -1,7 +1,7 @@
-/** What servers of other systems complain of in their logs, in a sentence. Pure. */
+/** Describes the warnings found in the logs of external servers. Pure. */
 import type { Complaint, TraceEvent } from './events.ts';
 
-/** Of one, and of several. */
+/** The singular and plural description of each warning. */
 const WORDS: Readonly<Record<Complaint, readonly [one: string, several: string]>> = {
   'slow-disk': ['a slow write to its disk', 'slow writes to its disk'],
   'slow-apply': ['a request that it applied slowly', 'requests that it applied slowly'],

@@ -1,4 +1,4 @@
-/** Sentences about configurations, leases, reads, transfers and snapshots. Pure. */
+/** Describes events about configurations, leases, reads, leadership transfers and snapshots. Pure. */
 import { isJoint } from '../../consensus/members.ts';
 import type { TraceEvent } from './events.ts';
 import { describeMembers } from './members.ts';
@@ -6,7 +6,9 @@ import type { ProtocolWords } from './protocol-words.ts';
 
 type Said<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { kind: Kind }>;
 
-/** Undefined for events that are about something else. */
+/**
+ * Describes a configuration, lease, read, transfer or snapshot event. Returns undefined for any other event.
+ */
 export function describeMembership(event: TraceEvent, words: ProtocolWords): string | undefined {
   switch (event.kind) {
     case 'configuration':
@@ -34,7 +36,7 @@ function describeConfiguration(
 ): string {
   const members = describeMembers(configuration);
   const kind = isJoint(configuration) ? 'joint configuration' : 'configuration';
-  // The logs of servers do not say which entry it was.
+  // Server logs do not record which entry holds a configuration.
   const numbered = index === 0 ? `the first ${kind}` : `the ${kind} of ${entry} ${index}`;
   const which = via === undefined ? numbered : `a ${kind}`;
   switch (stage) {
@@ -94,7 +96,7 @@ function describeSnapshot(event: Said<'snapshot'>, { entry, entries }: ProtocolW
   }
 }
 
-/** `300,000`. */
+/** Adds thousands separators to an integer: `300,000`. */
 export function grouped(value: number): string {
   return String(value).replace(/\B(?=(\d{3})+$)/g, ',');
 }

@@ -1,10 +1,10 @@
-/** Sentences about what changes inside a replica of Paxos, where Raft's would mislead. Pure. */
+/** Describes the Paxos events for which Raft's terminology would be misleading. Pure. */
 import type { TraceEvent } from './events.ts';
 import type { ProtocolWords } from './protocol-words.ts';
 
 type Said<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { kind: Kind }>;
 
-/** Undefined for events that both protocols tell alike. */
+/** Describes an event in Paxos terms. Returns undefined if the description is the same as in Raft. */
 export function describePaxos(event: TraceEvent, words: ProtocolWords): string | undefined {
   const { source } = event;
   const { number, reason } = words;
@@ -60,7 +60,7 @@ function describeRole({ source, to, from, term, reason }: Said<'role'>, words: P
     return from === 'candidate'
       ? `${source} tries again, with ${ballot}: ${why}`
       : `${source} prepares ${ballot}: ${why}`;
-  // Where every node proposes it begins without a ballot.
+  // In basic Paxos, a node has no ballot when it starts.
   return `${source} becomes ${words.roles[to]}${words.isLed ? ` in ${ballot}` : ''}: ${why}`;
 }
 

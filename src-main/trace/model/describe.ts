@@ -1,4 +1,4 @@
-/** Says in one sentence what an event is, for a person. Pure. */
+/** Turns events into one-sentence descriptions for users. Pure. */
 import { describeComplaint } from './describe-complaint.ts';
 import { describeMembership, grouped } from './describe-membership.ts';
 import { describePaxos } from './describe-paxos.ts';
@@ -12,7 +12,11 @@ import { toldCommand } from './told-command.ts';
 import { valueInWords } from './value-words.ts';
 import { countOutcomes } from './rule-outcome.ts';
 
-/** @param protocol the one that ran, as the trace's header names it */
+/**
+ * Describes an event in one sentence.
+ *
+ * @param protocol The protocol id from the trace header.
+ */
 export function describeEvent(event: TraceEvent, protocol: string): string {
   const words = wordsOf(protocol);
   const text =
@@ -25,7 +29,7 @@ export function describeEvent(event: TraceEvent, protocol: string): string {
   return event.via === 'derived' ? `${noted} (worked out)` : noted;
 }
 
-/** What changed inside a replica. */
+/** Describes a state change inside a replica. Returns undefined for any other event. */
 function describeReplica(event: TraceEvent): string | undefined {
   const { source } = event;
   switch (event.kind) {
@@ -89,7 +93,7 @@ function describeProgress(event: Extract<TraceEvent, { kind: 'progress' }>): str
 
 const RELEASED = { deliver: 'delivered', drop: 'dropped', twice: 'delivered, and kept' } as const;
 
-/** What a node did around its replica. */
+/** Describes a node's network, disk, timer and client activity. Returns undefined for any other event. */
 function describeNode(event: TraceEvent, words: ProtocolWords): string | undefined {
   const { source } = event;
   switch (event.kind) {
@@ -161,7 +165,7 @@ function skippedWords(skipped: readonly number[] | undefined, words: ProtocolWor
   return `; ${which} nothing, a retry of what was applied before`;
 }
 
-/** How a read is answered that wants no entry of its own. */
+/** Returns a suffix that names the mode of a read that bypasses the log. */
 function readWords(read: 'read-index' | 'lease' | 'stale' | undefined): string {
   switch (read) {
     case 'read-index':
@@ -175,7 +179,7 @@ function readWords(read: 'read-index' | 'lease' | 'stale' | undefined): string {
   }
 }
 
-/** What operators, clients and the supervisor did. */
+/** Describes the actions of operators, clients and the supervisor. */
 function describeSurroundings(event: TraceEvent, words: ProtocolWords): string {
   switch (event.kind) {
     case 'process-spawned':
@@ -250,7 +254,7 @@ function faultWords({ type, targets, parameters }: Extract<TraceEvent, { kind: '
 
 const TARGETS_SHOWN = 4;
 
-/** A partition of many nodes cuts very many links. */
+/** Abbreviates a long list of targets, such as the links of a partition in a large cluster. */
 function someOf(targets: readonly string[]): string {
   if (targets.length <= TARGETS_SHOWN) return targets.join(', ');
   return `${targets.slice(0, TARGETS_SHOWN - 1).join(', ')} and ${targets.length - TARGETS_SHOWN + 1} more`;
@@ -347,7 +351,7 @@ function withReason(outcome: string, reason: string | undefined, words: Protocol
   return reason === undefined ? outcome : `${outcome} (${words.reason(reason)})`;
 }
 
-/** `entry 5`, `slots 5–7`. */
+/** Formats a range of log positions: `entry 5`, `slots 5–7`. */
 function positions(
   first: number,
   last: number,
@@ -360,7 +364,7 @@ function range(one: string, several: string, first: number, last: number): strin
   return first === last ? `${one} ${first}` : `${several} ${first}–${last}`;
 }
 
-/** At most three decimals. */
+/** Formats a number with at most three decimal places. */
 function figure(value: number): string {
   return String(Math.round(value * 1000) / 1000);
 }

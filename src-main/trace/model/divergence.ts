@@ -1,58 +1,62 @@
 /**
- * Where two runs part. Each source's course is compared with the same source's of the other run, in its own order; only the order
- * within a source counts, because what two nodes do at the same time has none. Digests of long stretches are compared first and
- * halved where they differ, so that two traces of any length part after a few questions to each and nothing of them is moved. Pure.
+ * Finds where two runs diverge. Each source's outline is compared with that of the same source in the other
+ * run. Only the order within a source matters, because concurrent events on different nodes have no defined
+ * order. The search compares digests of long ranges and bisects where they differ, so it needs only a few
+ * queries per trace and transfers very little data. Pure.
  */
 import type { CourseScope, CourseStep } from './course.ts';
 import type { EventId, Nanoseconds, SourceId } from './events.ts';
 import type { QueryAnswer, QueryParams } from './queries.ts';
 
-/** Asks one trace for a stretch of a course. */
+/** Queries one trace for a range of outline steps. */
 export type AskCourse = (params: QueryParams<'course'>) => Promise<QueryAnswer<'course'>>;
 
-/** One of the two runs. */
+/** One of the two runs being compared. */
 export interface ComparedRun {
   ask: AskCourse;
-  /** The moment that both are aligned at. */
+  /** The time in this run at which the two runs are aligned. */
   alignNs: Nanoseconds;
-  /** What came before is not compared; 0 compares all. */
+  /** Events before this time are not compared. Use 0 to compare the whole run. */
   fromNs: Nanoseconds;
 }
 
-/** Where one source does something else in the two runs. */
+/** The first step at which one source behaves differently in the two runs. */
 export interface Parting {
   source: SourceId;
-  /** So many steps of this source are the same in both, before. */
+  /** The number of identical steps before the difference. */
   same: number;
-  /** null: nothing more of this source is in that trace. */
+  /** The step in the first run, or null if the source has no more steps there. */
   a: CourseStep | null;
   b: CourseStep | null;
 }
 
 export interface Divergence {
-  /** The earliest of all: of its two events the one that comes first, seen from the aligned moment. */
+  /** The earliest difference, judged by the earlier of its two events relative to the alignment time. */
   first: Parting;
-  /** One for every source that differs, in the same order. */
+  /** The first difference of each source that differs, earliest first. */
   partings: Parting[];
 }
 
 export interface DivergenceSearch {
   sources: readonly SourceId[];
   scope: CourseScope;
-  /** Told after each stretch how many steps are known to be the same. */
+  /** Called after each range with the number of steps known to be identical. */
   onProgress?: (same: number) => void;
-  /** Asked before each stretch: whether nobody waits for the answer any more. */
+  /** Polled before each range. Return true to cancel the search. */
   isCancelled?: () => boolean;
 }
 
 type Stretch = QueryAnswer<'course'>;
 
-/** Steps compared one by one. */
+/** Ranges of at most this many steps are compared step by step. */
 const FEW = 64;
 const FIRST_STRETCH = 1_024;
 const STRETCH_MAX = 65_536;
 
-/** null where the runs do not differ in anything that counts, and where the search was cancelled. Rejects as `ask` does. */
+/**
+ * Finds the first difference between two runs. Returns null if there is none or if the search was cancelled.
+ * Rejects if `ask` rejects.
+ */
 export async function findDivergence(
   a: ComparedRun,
   b: ComparedRun,
@@ -76,7 +80,9 @@ export async function findDivergence(
   return first === undefined ? null : { first, partings };
 }
 
-/** Null when cancelled; without an event of either run where the source does the same in both. */
+/**
+ * Finds the first difference of one source. Both steps are null if there is none. Returns null if cancelled.
+ */
 async function partingOf(
   source: SourceId,
   a: ComparedRun,
@@ -127,7 +133,7 @@ async function partingOf(
   return null;
 }
 
-/** `n3 votes for n1 in term 2: … – and in the other run: n3 becomes candidate …`, the runs called by their names. */
+/** Describes what the source did in each run, labelled with the runs' names. */
 export function describeParting({ source, a, b }: Parting, names: { a: string; b: string }): string {
   const nothing = `nothing more of ${source}`;
   return `${names.a}: ${a?.text ?? nothing}. ${names.b}: ${b?.text ?? nothing}.`;

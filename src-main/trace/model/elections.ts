@@ -1,6 +1,6 @@
 /**
- * Finds the elections of a run and how long each part of them took. Pure. The definitions stand in `ElectionRow` and, with
- * SQL that computes the same, in the description of the trace format.
+ * Finds the elections of a run and the duration of each phase. Pure. The terms are defined in `ElectionRow`
+ * and, with equivalent SQL, in the documentation of the trace format.
  */
 import type { Configuration, NodeId, Term } from '../../consensus/replica.ts';
 import { Acknowledgements } from './acknowledgements.ts';
@@ -11,7 +11,7 @@ import { LeaderlessStretches } from './leaderless-stretches.ts';
 import { MAJORITIES, neededOf, suffice, type Quorums } from './quorums.ts';
 import type { ElectionRow, LeaderlessRow } from './rows.ts';
 
-/** The kinds that the detector looks at. */
+/** The kinds of events that the election detector processes. */
 export const ELECTION_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([...LEADERLESS_KINDS, 'tally']);
 
 interface Candidacy {
@@ -20,44 +20,47 @@ interface Candidacy {
   atNs: Nanoseconds;
 }
 
-/** A stretch in which a node asked whether it could win a term, without entering it (dissertation §9.6). */
+/** A period in which a node ran a pre-vote for a term without entering that term (dissertation §9.6). */
 interface PreCandidacy {
   node: NodeId;
-  /** The term asked about. */
+  /** The term that the pre-vote was for. */
   term: Term;
   atNs: Nanoseconds;
-  /** When it became anything else. */
+  /** When the node stopped being a pre-candidate. */
   toNs: Nanoseconds | null;
 }
 
-/** A leader's term of office. */
+/** The period during which a node is leader in one term. */
 interface Office {
   term: Term;
   leader: NodeId;
   electedNs: Nanoseconds;
   event: EventId;
-  /** The last moment before it at which a leader could commit. */
+  /** The last time before this leadership at which a leader could commit. */
   lostNs: Nanoseconds | null;
-  /** Whether a client waited for a write when it began. */
+  /** True if a client was waiting for a write when the leader was elected. */
   isAwaited: boolean;
-  /** The turn in which the leader took office. */
+  /** The turn in which the leader was elected. */
   step: number;
   /** Whether the leader created its first entry in that turn; null until it creates one. */
   beganWithEntry: boolean | null;
   firstCommitNs: Nanoseconds | null;
-  /** When the leader lost the role or died: a commit after that is not one of this office. */
+  /** True once the leader has stepped down or exited. Later commits do not belong to this leadership. */
   ended: boolean;
 }
 
-/** Rows about stretches whose events may be gone. */
+/** Stored rows for a period whose events may have been discarded. */
 export interface Lasting {
   readonly elections: readonly ElectionRow[];
   readonly leaderless: readonly LeaderlessRow[];
-  /** Everything that began before is told by these alone. */
+  /** Everything that started before this time is described only by these rows. */
   readonly beforeNs: Nanoseconds;
 }
 
-/** Terms in which two or more stood: who loses alone has a log that is too short, or is not heard, and no votes were split. */
+/**
+ * Returns the terms with two or more candidates. A lone candidate that loses has an outdated log or is
+ * unreachable, which is not a split vote.
+ */
 function termsWithRivals(candidacies: readonly Candidacy[]): Set<Term> {
   const first = new Map<Term, NodeId>();
   const terms = new Set<Term>();
@@ -71,17 +74,17 @@ function termsWithRivals(candidacies: readonly Candidacy[]): Set<Term> {
 
 const NOTHING_LASTS: Lasting = { elections: [], leaderless: [], beforeNs: 0 };
 
-/** Nobody waited for a write, and the leader did not begin with an entry of its own. */
+/** True if no client was waiting for a write and the leader did not append an entry when it was elected. */
 function hadNothingToCommit({ beganWithEntry, isAwaited }: Office): boolean {
   return !isAwaited && beganWithEntry === false;
 }
 
-/** Its leader is about to commit for the first time. */
+/** True if the leader is expected to commit but has not done so yet. */
 function isToCommit({ ended, firstCommitNs, beganWithEntry, isAwaited }: Office): boolean {
   return !ended && firstCommitNs === null && (isAwaited || beganWithEntry === true);
 }
 
-/** Feed it the events of a run in the order of (atNs, source, incarnation, seq). */
+/** Detects elections in a stream of events. Pass the events ordered by (atNs, source, incarnation, seq). */
 export class ElectionDetector {
   #candidacies: Candidacy[] = [];
   #preCandidacies: PreCandidacy[] = [];
@@ -90,13 +93,16 @@ export class ElectionDetector {
   readonly #quorums: Quorums;
   readonly #votes = new Map<string, NodeId[]>();
   readonly #acknowledged = new Acknowledgements();
-  /** Elections that are not looked at again. */
+  /** Finalized elections, which are not recomputed. */
   readonly #lasting: Map<Term, ElectionRow>;
-  /** When each node last ended. What it did at that very moment may come after, in the order of events. */
+  /** When each node last exited. Its own events with the same timestamp may sort after the exit. */
   readonly #endedNs = new Map<NodeId, Nanoseconds>();
-  /** Nodes that have started, and when so many had that they could elect a leader. */
+  /** The nodes that have started, used to find when a quorum was first up. */
   readonly #started = new Set<NodeId>();
-  /** The first configuration with voters that a node found; while nobody says one, the nodes of the run count as voters. */
+  /**
+   * The first configuration with voters that any node reported. Until there is one, all nodes of the run
+   * count as voters.
+   */
   #configuration: Configuration | null = null;
   #nodeCount = 0;
   #quorumUpNs: Nanoseconds | null = null;
@@ -118,14 +124,14 @@ export class ElectionDetector {
         if (event.entries !== undefined) this.#propose(event);
         return;
       case 'accept':
-        // Also what others proposed before, and it proposes again.
+        // This includes values from earlier ballots that the leader re-proposes.
         if (event.ballot === this.#officeOf(event.source)?.term) this.#propose(event);
         return;
       case 'invoke':
       case 'complete':
       case 'forgotten':
         this.#acknowledged.feed(event);
-        // The acknowledgement that ends the downtime of the newest election.
+        // This acknowledgement may end the downtime of the latest election, so invalidate the cached rows.
         if (event.kind === 'complete' && event.outcome === 'ok' && this.#rows?.at(-1)?.downtimeMs === null)
           this.#rows = undefined;
         return;
@@ -161,18 +167,24 @@ export class ElectionDetector {
     this.#rows = undefined;
   }
 
-  /** In order of term. The same array until something changes. */
+  /** Returns the elections in term order. The same array is returned until something changes. */
   elections(): ElectionRow[] {
     this.#rows ??= this.#compute();
     return this.#rows;
   }
 
-  /** How long operations have been in flight between the latest acknowledgement and `nowNs`: a lower bound of a downtime that has not ended. */
+  /**
+   * Returns how long operations have been in flight between the latest acknowledgement and `nowNs`. This is a
+   * lower bound for downtime that has not ended.
+   */
   waitedMs(nowNs: Nanoseconds): number {
     return this.#acknowledged.waitedSinceLastNs(nowNs) / 1e6;
   }
 
-  /** Stretches without a leader that could commit, in order. The same array until something changes. */
+  /**
+   * Returns the periods in which no leader could commit, in order. The same array is returned until something
+   * changes.
+   */
   leaderless(): LeaderlessRow[] {
     const elections = this.elections();
     const newest = this.#offices.findLast(({ term }) => term === elections.at(-1)?.term);
@@ -180,8 +192,8 @@ export class ElectionDetector {
   }
 
   /**
-   * For a run of any length: elections that were over before `beforeNs` stay as they are from now on, and what only they are made of is let
-   * go of.
+   * Finalizes the elections that ended before `beforeNs` and frees the data that only they need. This limits
+   * memory use in long runs.
    */
   forget(beforeNs: Nanoseconds): void {
     const { lastNs } = this.#acknowledged;
@@ -207,7 +219,7 @@ export class ElectionDetector {
     const configuration = this.#configuration;
     const { prepare } = this.#quorums;
     if (configuration === null) return this.#started.size >= neededOf(this.#nodeCount, prepare);
-    // Where nobody says who votes, nobody can say that too few are up.
+    // If the configuration lists no voters, assume that a quorum is up.
     return (
       configuration.voters.length === 0 || suffice(configuration, prepare, (node) => this.#started.has(node))
     );
@@ -216,7 +228,7 @@ export class ElectionDetector {
   #role(event: Extract<TraceEvent, { kind: 'role' }>, lostNs: Nanoseconds | null, isAwaited: boolean): void {
     const { source: node, term, atNs } = event;
     if (event.to === 'pre-candidate') {
-      // Asking again goes on with the stretch, for the same term.
+      // A repeated pre-vote for the same term extends the current period.
       if (event.from !== 'pre-candidate')
         this.#preCandidacies.push({
           ...{ node, term: term + 1, atNs },
@@ -225,7 +237,8 @@ export class ElectionDetector {
     } else this.#leavePreCandidacy(node, atNs);
     if (event.to === 'candidate') this.#candidacies.push({ node, term, atNs });
     if (event.to === 'leader') {
-      // A quorum has left the earlier terms. Their leaders may not know, and learn of commits that are not theirs.
+      // A quorum has moved past the earlier terms. Their leaders may not know that yet, and may learn of
+      // commits that are not their own.
       for (const office of this.#offices) office.ended ||= office.term < term;
       this.#offices.push({
         term,
@@ -256,7 +269,7 @@ export class ElectionDetector {
     for (const office of this.#offices) if (office.leader === node) office.ended = true;
   }
 
-  /** A leader has made entries, or, of Paxos, proposes what others had accepted. */
+  /** Records that a leader created entries or, in Paxos, re-proposed values that others had accepted. */
   #propose({ source, step }: EventHead): void {
     const office = this.#officeOf(source);
     if (office === undefined || office.beganWithEntry !== null) return;
@@ -271,7 +284,7 @@ export class ElectionDetector {
     this.#rows = undefined;
   }
 
-  /** The one that the node holds now. */
+  /** Returns the node's current leadership, if it has one. */
   #officeOf(node: NodeId): Office | undefined {
     const office = this.#offices.findLast(({ leader }) => leader === node);
     return office === undefined || office.ended ? undefined : office;
@@ -328,7 +341,10 @@ export class ElectionDetector {
     };
   }
 
-  /** The first candidacy after the loss; where there was none, or no loss, the first for a term that nobody had won. */
+  /**
+   * Returns the time of the first candidacy after the leader was lost. If there was no such candidacy or no
+   * loss, uses the first candidacy for a term after the previous leader's.
+   */
   #firstCandidacyNs(
     { term, electedNs }: Office,
     lostNs: Nanoseconds | null,
@@ -346,9 +362,9 @@ export class ElectionDetector {
   }
 
   /**
-   * When somebody first began to ask for the office: a pre-candidacy that went on until the first candidacy, at `stoodNs`. One
-   * before the leader was lost is not about this election. Where the leader was not lost, only those who then stood count: a node
-   * that is cut off asks for ever.
+   * Returns the start of the earliest pre-vote that lasted until the first candidacy, at `stoodNs`. Pre-votes
+   * that started before the leader was lost do not belong to this election. If the leader was not lost, only
+   * nodes that became candidates count, because an isolated node repeats its pre-vote forever.
    */
   #firstAskedNs(
     previousTerm: Term,
