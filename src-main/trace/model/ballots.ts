@@ -120,7 +120,7 @@ export class BallotFold {
     // The backoff ends early when the process exits.
     if (last !== undefined && last.endedNs !== null)
       last.pauseMs = Math.min(last.pauseMs, (event.atNs - last.endedNs) / 1e6);
-    if (row !== undefined) this.#end(row, 'died', event, 'the process of its proposer ended');
+    if (row !== undefined) this.#end(row, 'died', event, "the proposer's process exited");
   }
 
   #end(row: BallotRow, end: BallotEnd, event: TraceEvent, reason: string): void {

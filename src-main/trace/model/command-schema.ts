@@ -4,7 +4,7 @@ import type { Command } from './commands.ts';
 import { faultSchema } from './faults/fault-schema.ts';
 import { workloadForm } from './workload.ts';
 
-const node = z.string().regex(/^n[1-9]$/, 'a node is n1 to n9');
+const node = z.string().regex(/^n[1-9]$/, 'expected a node name from n1 to n9');
 const key = z.string().min(1).max(256);
 const value = z.string().max(64 * 1024);
 const id = z.string().min(1).max(80);
@@ -39,7 +39,7 @@ export const commandSchema: z.ZodType<Exclude<Command, { kind: 'set-options' }>>
     z.strictObject({
       kind: z.literal('add-node'),
       node,
-      as: z.enum(['learner', 'voter'], 'a node joins as learner or as voter'),
+      as: z.enum(['learner', 'voter'], 'expected "learner" or "voter"'),
     }),
     z.strictObject({
       kind: z.literal('change-membership'),
@@ -57,11 +57,11 @@ export const commandSchema: z.ZodType<Exclude<Command, { kind: 'set-options' }>>
     z.strictObject({
       kind: z.literal('inject'),
       fault: faultSchema,
-      forMs: z.number().gt(0, 'a fault lasts more than 0 ms').max(3_600_000).optional(),
+      forMs: z.number().gt(0, 'the duration of a fault must be more than 0 ms').max(3_600_000).optional(),
     }),
     z.strictObject({
       kind: z.literal('end-fault'),
-      fault: z.string().regex(/^f\d{1,9}$/, 'a fault is f1, f2 and so on'),
+      fault: z.string().regex(/^f\d{1,9}$/, 'expected a fault id such as f1 or f2'),
     }),
     z.strictObject({
       kind: z.literal('release'),

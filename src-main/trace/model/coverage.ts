@@ -12,7 +12,7 @@ export const ASPECT_NAMES = {
   messageSizes: 'message sizes',
   logs: 'log contents',
   commits: 'commits',
-  syncs: 'disk syncs',
+  syncs: 'fsyncs',
   timers: 'timers',
   clients: 'client operations',
   faults: 'faults',

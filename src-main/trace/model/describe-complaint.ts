@@ -3,14 +3,17 @@ import type { Complaint, TraceEvent } from './events.ts';
 
 /** The singular and plural description of each warning. */
 const WORDS: Readonly<Record<Complaint, readonly [one: string, several: string]>> = {
-  'slow-disk': ['a slow write to its disk', 'slow writes to its disk'],
-  'slow-apply': ['a request that it applied slowly', 'requests that it applied slowly'],
-  'slow-heartbeat': ['a heartbeat that it sent late', 'heartbeats that it sent late'],
-  'slow-read': ['a read that waited long for the leader', 'reads that waited long for the leader'],
-  defragmentation: ['a defragmentation, during which it serves nobody', 'defragmentations'],
-  'full-buffer': ['a message that it dropped, its buffer full', 'messages that it dropped, its buffer full'],
-  clock: ["another member's clock", "other members' clocks"],
-  quota: ['its database, which is full', 'its database, which is full'],
+  'slow-disk': ['a slow disk write', 'slow disk writes'],
+  'slow-apply': ['a request that was slow to apply', 'requests that were slow to apply'],
+  'slow-heartbeat': ['a late heartbeat', 'late heartbeats'],
+  'slow-read': ['a read that waited too long for the leader', 'reads that waited too long for the leader'],
+  defragmentation: ['a defragmentation, which blocks all requests', 'defragmentations'],
+  'full-buffer': [
+    'a message dropped because its buffer was full',
+    'messages dropped because its buffer was full',
+  ],
+  clock: ['a clock difference with another member', 'clock differences with other members'],
+  quota: ['a full database', 'database-full errors'],
 };
 
 export function describeComplaint(event: Extract<TraceEvent, { kind: 'complaint' }>): string {
@@ -19,7 +22,7 @@ export function describeComplaint(event: Extract<TraceEvent, { kind: 'complaint'
   const what = times === 1 ? one : `${times} ${several}`;
   const during = times === 1 || forNs < 1e9 ? '' : ` within ${seconds(forNs)}`;
   const worst = worstNs === undefined ? '' : `, ${times === 1 ? '' : 'at worst '}${seconds(worstNs)}`;
-  return `${source} complains of ${what}${during}${worst}`;
+  return `${source} reports ${what}${during}${worst}`;
 }
 
 function seconds(ns: number): string {

@@ -15,7 +15,7 @@ export function describeMembership(event: TraceEvent, words: ProtocolWords): str
       return describeConfiguration(event, words);
     case 'lease':
       return event.held
-        ? `${event.source} holds a lease for ${Math.round(event.forMs)} ms, and longer while it is renewed: ${event.reason}`
+        ? `${event.source} acquires a renewable lease for ${Math.round(event.forMs)} ms: ${event.reason}`
         : `${event.source} loses its lease: ${event.reason}`;
     case 'reads':
       return describeReads(event, words);
@@ -24,7 +24,7 @@ export function describeMembership(event: TraceEvent, words: ProtocolWords): str
     case 'snapshot':
       return describeSnapshot(event, words);
     case 'compact':
-      return `${event.source} removes ${event.to === 1 ? `${words.entry} 1` : `the ${words.entries} up to ${event.to}`} from its log: a snapshot holds what they led to`;
+      return `${event.source} compacts its log: a snapshot replaces ${event.to === 1 ? `${words.entry} 1` : `the ${words.entries} up to ${event.to}`}`;
     default:
       return undefined;
   }
@@ -37,7 +37,7 @@ function describeConfiguration(
   const members = describeMembers(configuration);
   const kind = isJoint(configuration) ? 'joint configuration' : 'configuration';
   // Server logs do not record which entry holds a configuration.
-  const numbered = index === 0 ? `the first ${kind}` : `the ${kind} of ${entry} ${index}`;
+  const numbered = index === 0 ? `the initial ${kind}` : `the ${kind} in ${entry} ${index}`;
   const which = via === undefined ? numbered : `a ${kind}`;
   switch (stage) {
     case 'adopted':
@@ -45,9 +45,9 @@ function describeConfiguration(
     case 'committed':
       return `${source} commits ${which}: ${members}`;
     case 'rolled-back':
-      return `${source} goes back to ${which}, because the ${entry} behind it was removed: ${members}`;
+      return `${source} reverts to ${which}, because the ${entry} with the newer one was removed: ${members}`;
     case 'restored':
-      return `${source} takes its configuration from a snapshot: ${members}`;
+      return `${source} restores its configuration from a snapshot: ${members}`;
   }
 }
 
@@ -56,24 +56,24 @@ function describeReads(
   { entry, commitIndex }: ProtocolWords,
 ): string {
   const one = ids.length === 1;
-  const count = ids.length === 0 ? 'the reads of another node' : `${ids.length} ${one ? 'read' : 'reads'}`;
-  const how = mode === 'lease' ? 'the lease' : 'ReadIndex';
+  const count = ids.length === 0 ? 'reads from another node' : `${ids.length} ${one ? 'read' : 'reads'}`;
+  const how = mode === 'lease' ? 'its lease' : 'ReadIndex';
   if (stage === 'asked') {
-    const waits = round === 0 ? '' : `, until round ${round} of heartbeats confirms the leader`;
-    return `${source} is asked for ${count} by ${how} at ${commitIndex} ${atIndex}${waits}`;
+    const waits = round === 0 ? '' : `, and waits for heartbeat round ${round} to confirm the leader`;
+    return `${source} starts ${count} using ${how} at ${commitIndex} ${atIndex}${waits}`;
   }
-  const may = ids.length === 1 ? 'it may' : 'they may';
-  return `${source} confirms ${count} by ${how}: ${may} be served once ${entry} ${atIndex} is applied`;
+  const may = ids.length === 1 ? 'it can' : 'they can';
+  return `${source} confirms ${count} using ${how}: ${may} be served once ${entry} ${atIndex} is applied`;
 }
 
 function describeTransfer({ source, stage, to, reason }: Said<'transfer'>): string {
   switch (stage) {
     case 'started':
-      return `${source} begins to hand the leadership to ${to}: ${reason}`;
+      return `${source} starts transferring leadership to ${to}: ${reason}`;
     case 'timeout-now':
-      return `${source} tells ${to} to time out now: ${reason}`;
+      return `${source} tells ${to} to start an election now: ${reason}`;
     case 'ended':
-      return `${source} has ended handing the leadership to ${to}: ${reason}`;
+      return `${source} ends the leadership transfer to ${to}: ${reason}`;
   }
 }
 
@@ -82,17 +82,17 @@ function describeSnapshot(event: Said<'snapshot'>, { entry, entries }: ProtocolW
   const size = bytes === undefined ? '' : `, ${grouped(bytes)} bytes`;
   switch (stage) {
     case 'saved':
-      return `${source} saves a snapshot of everything up to ${entry} ${index}${size}`;
+      return `${source} saves a snapshot up to ${entry} ${index}${size}`;
     case 'sending':
-      return `${source} begins to send ${peer ?? 'a follower'} its snapshot of ${entry} ${index}: the ${entries} that it lacks are gone`;
+      return `${source} starts sending ${peer ?? 'a follower'} its snapshot at ${entry} ${index}, because the missing ${entries} have been compacted`;
     case 'sent':
-      return `${source} has sent ${peer ?? 'a follower'} its snapshot of ${entry} ${index}`;
+      return `${source} has sent ${peer ?? 'a follower'} its snapshot at ${entry} ${index}`;
     case 'receiving':
-      return `${source} has ${grouped(bytes ?? 0)} of ${grouped(total ?? 0)} bytes of the snapshot of ${entry} ${index} from ${peer ?? 'the leader'}`;
+      return `${source} has received ${grouped(bytes ?? 0)} of ${grouped(total ?? 0)} bytes of the snapshot at ${entry} ${index} from ${peer ?? 'the leader'}`;
     case 'installed':
-      return `${source} installs the snapshot of ${entry} ${index} from ${peer ?? 'the leader'}${size}: its log begins behind it`;
+      return `${source} installs the snapshot at ${entry} ${index} from ${peer ?? 'the leader'}${size}: its log now starts after that ${entry}`;
     case 'abandoned':
-      return `${source} gives up the snapshot of ${entry} ${index}${peer === undefined ? '' : ` for ${peer}`}: ${reason ?? 'no reason said'}`;
+      return `${source} abandons the snapshot at ${entry} ${index}${peer === undefined ? '' : ` for ${peer}`}: ${reason ?? 'no reason recorded'}`;
   }
 }
 

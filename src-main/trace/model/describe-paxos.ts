@@ -12,7 +12,7 @@ export function describePaxos(event: TraceEvent, words: ProtocolWords): string |
     case 'role':
       return describeRole(event, words);
     case 'term':
-      return `${source} goes from ballot ${number(event.from)} to ${number(event.to)}: ${reason(event.reason)}`;
+      return `${source} moves from ballot ${number(event.from)} to ${number(event.to)}: ${reason(event.reason)}`;
     case 'vote':
       return event.candidate === source
         ? `${source} promises its own ballot ${number(event.term)}`
@@ -20,32 +20,32 @@ export function describePaxos(event: TraceEvent, words: ProtocolWords): string |
     case 'ballot':
       return describeBallot(event, words);
     case 'leader':
-      if (event.leader === null) return `${source} knows no leader in ballot ${number(event.term)}`;
+      if (event.leader === null) return `${source} has no known leader in ballot ${number(event.term)}`;
       return event.leader === source
         ? `${source} leads ballot ${number(event.term)}`
         : `${source} follows ${event.leader} in ballot ${number(event.term)}`;
     case 'tally': {
-      const whose = event.voter === source ? 'its own promise' : `the promise of ${event.voter}`;
-      const verb = event.granted ? 'counts' : 'is refused';
+      const whose = event.voter === source ? 'its own promise' : `${event.voter}'s promise`;
+      const verb = event.granted ? 'counts' : 'is denied';
       return `${source} ${verb} ${whose} for ballot ${number(event.term)}: ${event.votes} of ${event.needed} needed`;
     }
     case 'accept': {
       const { first, last, term, ballot } = event;
-      const from = term === ballot ? '' : `, first proposed in ballot ${number(term)}`;
+      const from = term === ballot ? '' : ` (first proposed in ballot ${number(term)})`;
       return `${source} accepts ${slots(first, last)} in ballot ${number(ballot)}${from}`;
     }
     case 'choose': {
-      const how = event.peer === undefined ? 'knows' : `is taught by ${event.peer}`;
-      return `${source} ${how} that ${slots(event.first, event.last)} of ballot ${number(event.term)} ${areChosen(event)}`;
+      const how = event.peer === undefined ? 'knows' : `learns from ${event.peer}`;
+      return `${source} ${how} that ${slots(event.first, event.last)} (ballot ${number(event.term)}) ${areChosen(event)}`;
     }
     case 'commit': {
       const last = event.to;
       const first = event.from + 1;
-      return `${source} knows that ${slots(first, last)} ${areChosen({ first, last })}, and all before`;
+      return `${source} knows that ${slots(first, last)} ${areChosen({ first, last })}, as are all earlier slots`;
     }
     case 'refuse': {
-      const whose = event.peer === source ? '' : ` of ${event.peer}`;
-      return `${source} refuses ${event.what}${whose}: ${reason(event.reason)}`;
+      const whose = event.peer === source ? '' : ` from ${event.peer}`;
+      return `${source} rejects ${event.what}${whose}: ${reason(event.reason)}`;
     }
     default:
       return undefined;
@@ -58,7 +58,7 @@ function describeRole({ source, to, from, term, reason }: Said<'role'>, words: P
   if (to === 'leader') return `${source} becomes leader of ${ballot}: ${why}`;
   if (to === 'candidate')
     return from === 'candidate'
-      ? `${source} tries again, with ${ballot}: ${why}`
+      ? `${source} retries with ${ballot}: ${why}`
       : `${source} prepares ${ballot}: ${why}`;
   // In basic Paxos, a node has no ballot when it starts.
   return `${source} becomes ${words.roles[to]}${words.isLed ? ` in ${ballot}` : ''}: ${why}`;
@@ -74,17 +74,19 @@ function describeBallot(event: Said<'ballot'>, { number, reason }: ProtocolWords
   const why = reason(event.reason);
   switch (stage) {
     case 'begun':
-      return `${source} begins ${ballot} for slot ${slot}: ${why}`;
+      return `${source} starts ${ballot} for slot ${slot}: ${why}`;
     case 'proposed':
       return `${source} proposes a value for slot ${slot} in ${ballot}: ${why}`;
     case 'chosen':
       return `The value that ${source} proposed for slot ${slot} in ${ballot} is chosen: ${why}`;
     case 'ended':
-      return `${source} gives up ${ballot} for slot ${slot}: ${why}`;
+      return `${source} abandons ${ballot} for slot ${slot}: ${why}`;
     case 'outbid': {
       const next =
-        pauseMs === undefined || pauseMs === 0 ? 'tries again at once' : `waits ${pauseMs.toFixed(0)} ms`;
-      return `${source} is outbid in slot ${slot}, ${ballot} by ${by === undefined ? 'a higher one' : number(by)}: ${why}. It ${next}`;
+        pauseMs === undefined || pauseMs === 0
+          ? 'retries immediately'
+          : `backs off for ${pauseMs.toFixed(0)} ms`;
+      return `${source}'s ${ballot} for slot ${slot} is preempted by ${by === undefined ? 'a higher ballot' : number(by)}: ${why}. ${source} ${next}`;
     }
   }
 }

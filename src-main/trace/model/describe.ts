@@ -2,8 +2,8 @@
 import { describeComplaint } from './describe-complaint.ts';
 import { describeMembership, grouped } from './describe-membership.ts';
 import { describePaxos } from './describe-paxos.ts';
-import type { TraceEvent } from './events.ts';
-import { describeMembers } from './members.ts';
+import { eventKey, type TraceEvent } from './events.ts';
+import { describeMembers, NO_MEMBERS } from './members.ts';
 import type { ProtocolWords } from './protocol-words.ts';
 import { hasBallots, wordsOf } from './protocols.ts';
 import { termText } from './state.ts';
@@ -25,8 +25,8 @@ export function describeEvent(event: TraceEvent, protocol: string): string {
     describeMembership(event, words) ??
     describeNode(event, words) ??
     describeSurroundings(event, words);
-  const noted = event.termAssumed === true ? `${text} (the term is assumed)` : text;
-  return event.via === 'derived' ? `${noted} (worked out)` : noted;
+  const noted = event.termAssumed === true ? `${text} (term assumed)` : text;
+  return event.via === 'derived' ? `${noted} (inferred)` : noted;
 }
 
 /** Describes a state change inside a replica. Returns undefined for any other event. */
@@ -36,23 +36,23 @@ function describeReplica(event: TraceEvent): string | undefined {
     case 'role':
       return describeRole(event);
     case 'term':
-      return `${source} enters term ${event.to} from ${event.from}: ${event.reason}`;
+      return `${source} moves from term ${event.from} to ${event.to}: ${event.reason}`;
     case 'vote':
       return event.candidate === source
         ? `${source} votes for itself in term ${event.term}`
         : `${source} votes for ${event.candidate} in term ${event.term}: ${event.reason}`;
     case 'leader':
-      if (event.leader === null) return `${source} knows no leader in term ${event.term}`;
+      if (event.leader === null) return `${source} has no known leader in term ${event.term}`;
       return event.leader === source
         ? `${source} leads term ${event.term}`
         : `${source} follows ${event.leader} in term ${event.term}`;
     case 'tally': {
-      const what = event.pre === true ? 'promise' : 'vote';
-      const whose = event.voter === source ? `its own ${what}` : `the ${what} of ${event.voter}`;
+      const what = event.pre === true ? 'pre-vote' : 'vote';
+      const whose = event.voter === source ? `its own ${what}` : `${event.voter}'s ${what}`;
       const count = `${event.votes} of ${event.needed} needed`;
       return event.granted
         ? `${source} counts ${whose} in term ${event.term}: ${count}`
-        : `${source} is refused ${whose} in term ${event.term}: ${count}`;
+        : `${source} is denied ${whose} in term ${event.term}: ${count}`;
     }
     case 'append':
       return `${source} appends ${positions(event.first, event.last)} of ${termText(event.term)}`;
@@ -63,11 +63,11 @@ function describeReplica(event: TraceEvent): string | undefined {
     case 'progress':
       return describeProgress(event);
     case 'timer-armed':
-      return `${source} arms its ${event.timer} timer: ${figure(event.timeoutMs)} ms`;
+      return `${source} sets its ${event.timer} timer to ${figure(event.timeoutMs)} ms`;
     case 'refuse':
       return event.peer === source
-        ? `${source} refuses ${event.what}: ${event.reason}`
-        : `${source} refuses ${event.what} of ${event.peer}: ${event.reason}`;
+        ? `${source} rejects ${event.what}: ${event.reason}`
+        : `${source} rejects ${event.what} from ${event.peer}: ${event.reason}`;
     default:
       return undefined;
   }
@@ -76,22 +76,27 @@ function describeReplica(event: TraceEvent): string | undefined {
 function describeRole({ source, to, from, term, reason }: Extract<TraceEvent, { kind: 'role' }>): string {
   if (to === 'leader') return `${source} becomes leader of term ${term}: ${reason}`;
   if (to === 'pre-candidate') {
-    const asks = from === 'pre-candidate' ? 'asks again' : 'asks';
-    return `${source} ${asks} whether it could win term ${term + 1}: ${reason}`;
+    const asks = from === 'pre-candidate' ? 'starts another' : 'starts a';
+    return `${source} ${asks} pre-vote for term ${term + 1}: ${reason}`;
   }
-  if (to === 'candidate' && from === 'candidate') return `${source} stands again, in term ${term}: ${reason}`;
+  if (to === 'candidate' && from === 'candidate')
+    return `${source} starts another election, in term ${term}: ${reason}`;
   return `${source} becomes ${to} in term ${term}: ${reason}`;
 }
 
 function describeProgress(event: Extract<TraceEvent, { kind: 'progress' }>): string {
   const { source, peer, match, next, state, inFlight } = event;
-  const known = `${source} knows that ${peer} holds its log up to ${match}`;
+  const known = `${source} knows that ${peer}'s log matches up to entry ${match}`;
   if (state === 'snapshot') return `${known}, and sends it a snapshot`;
-  if (state === 'probe') return `${known}, and probes from ${next}`;
-  return `${known}, and sends from ${next}${inFlight === 0 ? '' : `, ${inFlight} unanswered`}`;
+  if (state === 'probe') return `${known}, and probes from entry ${next}`;
+  return `${known}, and sends from entry ${next}${inFlight === 0 ? '' : ` (${inFlight} in flight)`}`;
 }
 
-const RELEASED = { deliver: 'delivered', drop: 'dropped', twice: 'delivered, and kept' } as const;
+const RELEASED = {
+  deliver: 'delivered',
+  drop: 'dropped',
+  twice: 'delivered, and a copy is still held',
+} as const;
 
 /** Describes a node's network, disk, timer and client activity. Returns undefined for any other event. */
 function describeNode(event: TraceEvent, words: ProtocolWords): string | undefined {
@@ -104,29 +109,29 @@ function describeNode(event: TraceEvent, words: ProtocolWords): string | undefin
     case 'timer-fired':
       return `${source}'s ${event.timer} timer fires, ${figure(event.lateNs / 1e6)} ms late`;
     case 'send':
-      return `${source} sends ${event.type} of ${words.named(event.term)} to ${event.to}`;
+      return `${source} sends ${event.type} (${words.named(event.term)}) to ${event.to}`;
     case 'arrive':
       return `${event.type} from ${event.from} arrives at ${source}`;
     case 'deliver':
-      return `${source} takes in ${event.type} of ${words.named(event.term)} from ${event.from}`;
+      return `${source} receives ${event.type} (${words.named(event.term)}) from ${event.from}`;
     case 'hold':
-      return `${source} holds ${event.type} of ${words.named(event.term)} from ${event.from}`;
+      return `${event.type} (${words.named(event.term)}) from ${event.from} is held for ${source}`;
     case 'release':
-      return `${source} releases message ${event.message}: ${RELEASED[event.how]}`;
+      return `A message from ${eventKey(event.message)[0]} held for ${source} is ${RELEASED[event.how]}`;
     case 'drop':
-      return `${source} drops message ${event.message}: ${event.reason}`;
+      return `${source} drops a message${eventKey(event.message)[0] === source ? '' : ` from ${eventKey(event.message)[0]}`}: ${event.reason}`;
     case 'persist-begun':
-      return `${source} begins to write ${event.rows} ${event.rows === 1 ? 'row' : 'rows'} to its disk`;
+      return `${source} starts writing ${event.rows} ${event.rows === 1 ? 'row' : 'rows'} to disk`;
     case 'persist-completed':
       return describeSync(event);
     case 'apply':
       return `${source} applies ${positions(event.from, event.to, words)}${skippedWords(event.skipped, words)}`;
     case 'restore':
-      return `${source} takes over the state of the snapshot of ${words.entry} ${event.index}, ${grouped(event.bytes)} bytes`;
+      return `${source} restores its state from the snapshot at ${words.entry} ${event.index}, ${grouped(event.bytes)} bytes`;
     case 'request':
-      return `${source} is asked for operation ${event.operation}${readWords(event.read)}`;
+      return `${source} receives operation ${event.operation}${readWords(event.read)}`;
     case 'answer': {
-      const answers = `${source} answers operation ${event.operation}${readWords(event.read)}`;
+      const answers = `${source} replies to operation ${event.operation}${readWords(event.read)}`;
       return `${answers}: ${withReason(event.outcome, event.reason, words)}`;
     }
     case 'link':
@@ -139,20 +144,22 @@ function describeNode(event: TraceEvent, words: ProtocolWords): string | undefin
 }
 
 function describeSync(event: Extract<TraceEvent, { kind: 'persist-completed' }>): string {
-  const held = `${event.source}'s disk holds its log up to ${event.lastIndex}`;
-  return event.untold === undefined ? `${held} after ${figure(event.tookNs / 1e6)} ms` : held;
+  const held = `${event.source} has synced its log to disk up to index ${event.lastIndex}`;
+  return event.untold === undefined ? `${held}, in ${figure(event.tookNs / 1e6)} ms` : held;
 }
 
 function describeStart(event: Extract<TraceEvent, { kind: 'node-started' }>, words: ProtocolWords): string {
   const { source, term, lastIndex, snapshot, configuration } = event;
   if (event.untold?.includes('disk') === true)
-    return event.via === 'derived' ? `${source} runs already when it is first heard of` : `${source} starts`;
+    return event.via === 'derived'
+      ? `${source} is already running when it first appears in the trace`
+      : `${source} starts`;
   if (lastIndex === 0 && term === 0) {
-    const alone = configuration !== undefined && describeMembers(configuration) === 'nobody';
-    return `${source} starts on an empty disk${alone ? ', to be told who takes part' : ''}`;
+    const alone = configuration !== undefined && describeMembers(configuration) === NO_MEMBERS;
+    return `${source} starts with an empty disk${alone ? ' and waits to be added to the cluster' : ''}`;
   }
   const applied = event.untold?.includes('applied') === true ? '' : `, applied up to ${event.applied}`;
-  const held = snapshot === undefined ? '' : `snapshot of ${words.entry} ${snapshot.index}, `;
+  const held = snapshot === undefined ? '' : `snapshot at ${words.entry} ${snapshot.index}, `;
   return `${source} starts from its disk: ${words.named(term)}, ${held}log up to ${lastIndex}${applied}`;
 }
 
@@ -160,20 +167,20 @@ function skippedWords(skipped: readonly number[] | undefined, words: ProtocolWor
   if (skipped === undefined || skipped.length === 0) return '';
   const which =
     skipped.length === 1
-      ? `${words.entry} ${skipped[0]} changes`
-      : `${words.entries} ${skipped.join(', ')} change`;
-  return `; ${which} nothing, a retry of what was applied before`;
+      ? `${words.entry} ${skipped[0]} is a duplicate`
+      : `${words.entries} ${skipped.join(', ')} are duplicates`;
+  return `; ${which} from a client retry, with no effect`;
 }
 
 /** Returns a suffix that names the mode of a read that bypasses the log. */
 function readWords(read: 'read-index' | 'lease' | 'stale' | undefined): string {
   switch (read) {
     case 'read-index':
-      return ', a read by ReadIndex';
+      return ' (ReadIndex read)';
     case 'lease':
-      return ', a read by the lease';
+      return ' (lease read)';
     case 'stale':
-      return ', a stale read';
+      return ' (stale read)';
     case undefined:
       return '';
   }
@@ -183,7 +190,7 @@ function readWords(read: 'read-index' | 'lease' | 'stale' | undefined): string {
 function describeSurroundings(event: TraceEvent, words: ProtocolWords): string {
   switch (event.kind) {
     case 'process-spawned':
-      return `${event.node} is started as process ${event.pid}`;
+      return `${event.node} is launched as process ${event.pid}`;
     case 'process-ready':
       return `${event.node} is ready`;
     case 'process-exited':
@@ -191,37 +198,35 @@ function describeSurroundings(event: TraceEvent, words: ProtocolWords): string {
     case 'process-paused':
       return `${event.node} is paused`;
     case 'process-resumed':
-      return `${event.node} goes on`;
+      return `${event.node} resumes`;
     case 'operator': {
       const asked = `${event.origin} asks: ${describeCommand(event.command, words)}`;
       return event.refused === undefined ? asked : `${asked} – refused: ${event.refused}`;
     }
     case 'fault-started':
-      return `fault ${event.fault} begins: ${faultWords(event)}`;
+      return `Fault ${event.fault} starts: ${faultWords(event)}`;
     case 'fault-ended':
-      return `fault ${event.fault} ends`;
+      return `Fault ${event.fault} ends`;
     case 'fault-applied':
-      return `fault ${event.fault} takes effect at ${event.source}`;
+      return `Fault ${event.fault} takes effect at ${event.source}`;
     case 'fault-lifted':
-      return `fault ${event.fault} is lifted at ${event.source}`;
+      return `Fault ${event.fault} is lifted at ${event.source}`;
     case 'invoke':
-      return `client ${event.client} begins ${event.operation}: ${describeCall(event)}`;
+      return `Client ${event.client} starts operation ${event.operation}: ${describeCall(event)}`;
     case 'complete':
-      return `operation ${event.operation}${readWords(event.read)} ends: ${withReason(event.outcome, event.error, words)}${
-        event.value === undefined ? '' : `, with ${event.value ?? 'nothing'}`
-      }`;
+      return `Operation ${event.operation}${readWords(event.read)} completes: ${withReason(event.outcome, event.error, words)}${event.value === undefined ? '' : `, returning ${event.value ?? 'no value'}`}`;
     case 'run-started':
-      return `the run starts with ${event.nodes.length} ${event.nodes.length === 1 ? 'node' : 'nodes'}`;
+      return `The run starts with ${event.nodes.length} ${event.nodes.length === 1 ? 'node' : 'nodes'}`;
     case 'run-stopped':
-      return `the run stops: ${event.reason}`;
+      return `The run stops: ${event.reason}`;
     case 'inherited':
-      return `the nodes begin with ${positions(event.first, event.last, words)} of ${words.named(event.term)} in their logs`;
+      return `The nodes start with ${positions(event.first, event.last, words)} of ${words.named(event.term)} in their logs`;
     case 'gap': {
       const whose = `${event.of}, incarnation ${event.ofIncarnation}`;
-      return `the recording lacks ${range('event', 'events', event.fromSeq, event.toSeq)} of ${whose}`;
+      return `The trace is missing ${range('event', 'events', event.fromSeq, event.toSeq)} of ${whose}`;
     }
     case 'forgotten':
-      return `only the course of the run was kept from here to ${seconds(event.toNs)}, where no finding was near`;
+      return `Detailed events from here to ${seconds(event.toNs)} were discarded, because there was no finding nearby`;
     case 'verdict':
       return describeVerdict(event);
     default:
@@ -240,7 +245,7 @@ function describeVerdict({ rules }: Extract<TraceEvent, { kind: 'verdict' }>): s
   const parts = [`${holding} ${holding === 1 ? 'rule holds' : 'rules hold'}`];
   for (const wanted of ['violated', 'unknown'])
     if (named(wanted).length > 0) parts.push(`${wanted}: ${named(wanted).join(', ')}`);
-  return `checked while it went on: ${parts.join('; ')}`;
+  return `Result of the live checks: ${parts.join('; ')}`;
 }
 
 function faultWords({ type, targets, parameters }: Extract<TraceEvent, { kind: 'fault-started' }>): string {
@@ -263,12 +268,16 @@ function someOf(targets: readonly string[]): string {
 function describeExit(event: Extract<TraceEvent, { kind: 'process-exited' }>): string {
   switch (event.reason) {
     case 'killed':
-      return `${event.node} is dead: killed${event.signal === null ? '' : ` by ${event.signal}`}`;
+      return `${event.node} is killed${event.signal === null ? '' : ` by ${event.signal}`}`;
     case 'stopped':
       return `${event.node} has stopped`;
     default: {
+      const { node, reason, error } = event;
+      const detail = error === undefined ? '' : `: ${error}`;
+      if (event.via === 'derived' && event.signal === null && event.code === null)
+        return `${node} probably ${reason}${detail}`;
       const how = event.signal ?? (event.code === null ? 'no exit code' : `exit code ${event.code}`);
-      return `${event.node} has ${event.reason} (${how})${event.error === undefined ? '' : `: ${event.error}`}`;
+      return `${node} ${reason} (${how})${detail}`;
     }
   }
 }

@@ -135,6 +135,6 @@ async function partingOf(
 
 /** Describes what the source did in each run, labelled with the runs' names. */
 export function describeParting({ source, a, b }: Parting, names: { a: string; b: string }): string {
-  const nothing = `nothing more of ${source}`;
+  const nothing = `${source} has no further events`;
   return `${names.a}: ${a?.text ?? nothing}. ${names.b}: ${b?.text ?? nothing}.`;
 }
