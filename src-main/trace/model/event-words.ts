@@ -1,4 +1,7 @@
-/** Who records each kind of event, and what its fields do not say by their names. */
+/**
+ * Documents each kind of event for the manual: which process records it, and what its less obvious fields
+ * mean.
+ */
 import type { EventKind } from './events.ts';
 
 export interface EventWords {

@@ -1,9 +1,10 @@
 /**
- * The vocabulary of a trace: every event that a process of a run can record. Pure; shared by the recorder, the
- * reader, the checks and the window.
+ * Defines every event that a process can record in a trace. Pure; shared by the recorder, the reader, the
+ * checks and the UI.
  *
- * Identity: `source/incarnation/seq`, numbered from 1 without gaps per incarnation. Sources are the nodes (`n1`…),
- * `lab` (the supervisor) and `load` (the process that hosts the clients).
+ * An event is identified by `source/incarnation/seq`, where `seq` counts from 1 without gaps in each
+ * incarnation. The sources are the nodes (`n1`…), `lab` (the supervisor) and `load` (the process that hosts
+ * the clients).
  */
 import type { ReasonCode } from '../../consensus/reasons.ts';
 import type { TermRun } from '../../consensus/status.ts';
@@ -20,11 +21,14 @@ import type {
   Transition,
 } from '../../consensus/replica.ts';
 
-/** `source/incarnation/seq`, for instance `n3/2/1043`. The id of a `send` event is also the id of the message. */
+/**
+ * An id of the form `source/incarnation/seq`, such as `n3/2/1043`. The id of a `send` event is also the
+ * message id.
+ */
 export type EventId = string;
 /** Nanoseconds since the start of the run on the machine's monotonic clock; an integer below 2^53. */
 export type Nanoseconds = number;
-/** A node, `lab` or `load`. */
+/** The process that recorded an event: a node, `lab` or `load`. */
 export type SourceId = string;
 export type MessageId = EventId;
 export type FaultId = string;
@@ -34,13 +38,16 @@ export interface EventHead {
   readonly incarnation: number;
   readonly seq: number;
   readonly atNs: Nanoseconds;
-  /** The turn step this event belongs to; counts per incarnation; 0 outside any step. */
+  /** The replica step that produced this event, counted per incarnation, or 0 outside any step. */
   readonly step: number;
-  /** The event that made this one happen: a message's send, a timer's firing, an operation, an operator's command. */
+  /**
+   * The event that caused this one, such as a `send`, a timer firing, a client operation or an operator
+   * command.
+   */
   readonly cause?: EventId;
 }
 
-/** The timer transition as recorded: a deadline on the run's clock instead of the node's. */
+/** A replica transition as recorded. Timer deadlines use the run's clock instead of the node's clock. */
 type RecordedTransition =
   | Exclude<Transition, { kind: 'timer' }>
   | {
@@ -50,7 +57,7 @@ type RecordedTransition =
       readonly timeoutMs: number;
     };
 
-/** What servers complain of in their logs. */
+/** The categories of warnings that are recognized in the logs of external servers. */
 export type Complaint =
   | 'slow-disk'
   | 'slow-apply'
@@ -62,14 +69,17 @@ export type Complaint =
   | 'quota';
 
 /**
- * How an event is known that its source did not record itself. log: its own log tells it. derived: it follows from what others told, or from the rules of
- * the protocol.
+ * How an imported event was obtained. `log`: it was parsed from the source's own log. `derived`: it was
+ * inferred from other nodes' logs or from the protocol's rules.
  */
 export type Via = 'log' | 'derived';
 
 export type ExitReason = 'killed' | 'stopped' | 'failed' | 'crashed';
 
-/** What the supervisor records about processes. `node` is the process concerned (a node, `load`, `recorder`). */
+/**
+ * Process lifecycle events, recorded by the supervisor. `node` is the affected process: a node, `load` or
+ * `recorder`.
+ */
 type ProcessEvent =
   | {
       readonly kind: 'process-spawned';
@@ -79,7 +89,7 @@ type ProcessEvent =
       readonly of: number;
     }
   | { readonly kind: 'process-ready'; readonly node: SourceId; readonly of: number }
-  /** `of` is the incarnation that ended. `error` is the last sentence it said, if any. */
+  /** `of` is the incarnation that exited, and `error` is its last error message, if any. */
   | {
       readonly kind: 'process-exited';
       readonly node: SourceId;
@@ -94,8 +104,9 @@ type ProcessEvent =
 
 type OperatorEvent =
   /**
-   * Someone asked for something: `origin` is window, console, scenario or cli. What the lab records is a `RecordedCommand`; a node tells of the
-   * `OperatorInput` that reached it, and traces from elsewhere of anything: `toldCommand` reads it.
+   * A command was issued; `origin` is window, console, scenario or cli. The lab records a `RecordedCommand`,
+   * a node records the `OperatorInput` that it received, and an external trace may contain anything. Use
+   * `toldCommand` to parse it.
    */
   | {
       readonly kind: 'operator';
@@ -113,12 +124,12 @@ type OperatorEvent =
       readonly confirmedBy?: readonly NodeId[];
     }
   | { readonly kind: 'fault-ended'; readonly fault: FaultId }
-  /** A node process records when a fault starts and stops acting on it or on its inbound links. */
+  /** Recorded by a node when a fault starts or stops affecting it or its inbound links. */
   | { readonly kind: 'fault-applied'; readonly fault: FaultId }
   | { readonly kind: 'fault-lifted'; readonly fault: FaultId };
 
 type NodeEvent =
-  /** First event of an incarnation: what it found on its disk. */
+  /** The first event of an incarnation, with the state that the node loaded from disk. */
   | {
       readonly kind: 'node-started';
       readonly pid: number;
@@ -128,17 +139,17 @@ type NodeEvent =
       readonly applied: LogIndex;
       /** Chain hash of the log at `applied`. */
       readonly hash?: ChainHash;
-      /** Runs of equal term in the log found, in index order. */
+      /** The loaded log as ranges of entries with the same term, in index order. */
       readonly log: readonly TermRun[];
-      /** The snapshot behind which the log begins; absent while there is none. */
+      /** The snapshot that precedes the log, if there is one. */
       readonly snapshot?: { readonly index: LogIndex; readonly term: Term; readonly hash: ChainHash };
-      /** In force when it comes up. */
+      /** The active configuration at startup. */
       readonly configuration?: Configuration;
-      /** The id that its disk carries. */
+      /** The id stored on the node's disk. */
       readonly storageId?: StorageId;
       /**
-       * Fields that a recording from elsewhere does not tell: their 0 says nothing. `disk`: nothing of what it found is told. `log`: no more is told of
-       * its log than here, neither how it grows nor what is committed.
+       * Fields that an external trace does not record; their value of 0 is meaningless. `disk` means that
+       * nothing about the loaded state is known. `log` means that later appends and commits are not recorded.
        */
       readonly untold?: readonly ('pid' | 'applied' | 'disk' | 'log')[];
     }
@@ -160,7 +171,10 @@ type NodeEvent =
       readonly type: string;
       readonly term: Term;
     }
-  /** The door keeps a copy until somebody releases it; `fault` is what holds it. */
+  /**
+   * The inbound fault filter holds a copy of the message until it is released. `fault` is the fault that
+   * holds it.
+   */
   | {
       readonly kind: 'hold';
       readonly message: MessageId;
@@ -169,9 +183,12 @@ type NodeEvent =
       readonly term: Term;
       readonly fault: FaultId;
     }
-  /** A held copy is held no more: what becomes of it is said by the `deliver` or `drop` that follows. `twice`: it is delivered and stays. */
+  /**
+   * A held message was released, and a `deliver` or `drop` event follows. `twice` means that it is delivered
+   * and a copy stays held.
+   */
   | { readonly kind: 'release'; readonly message: MessageId; readonly how: 'deliver' | 'drop' | 'twice' }
-  /** A copy that will never be delivered, said by whoever dropped it. */
+  /** A copy of a message will never be delivered. Recorded by the node that dropped it. */
   | { readonly kind: 'drop'; readonly message: MessageId; readonly reason: string }
   | { readonly kind: 'persist-begun'; readonly ids: readonly PersistId[]; readonly rows: number }
   | {
@@ -181,12 +198,12 @@ type NodeEvent =
       readonly lastIndex: LogIndex;
       readonly term: Term;
       readonly votedFor: NodeId | null;
-      /** Fields that nobody told, as in `node-started`: the write is known by its effects only. */
+      /** Fields that were not recorded, as in `node-started`. The write was inferred from its effects. */
       readonly untold?: readonly 'tookNs'[];
     }
   /**
-   * `hash` is the chain hash of the log at `to`. `skipped` are the entries that changed nothing because their session had
-   * applied the same operation before (dissertation §6.3).
+   * `hash` is the chain hash of the log at `to`. `skipped` lists the entries that had no effect because their
+   * session had already applied the same operation (dissertation §6.3).
    */
   | {
       readonly kind: 'apply';
@@ -195,23 +212,29 @@ type NodeEvent =
       readonly hash: ChainHash;
       readonly skipped?: readonly LogIndex[];
     }
-  /** The state machine's state was replaced by a snapshot's. */
+  /** The state machine was restored from a snapshot. */
   | { readonly kind: 'restore'; readonly index: LogIndex; readonly bytes: number }
-  /** A client's request reached this node. `read` says how a read is to be answered; absent: through the log. */
+  /**
+   * A client request reached this node. `read` is the read mode, and is absent if the request goes through
+   * the log.
+   */
   | { readonly kind: 'request'; readonly operation: OperationId; readonly read?: ReadMode | 'stale' }
-  /** This node answered a client. */
+  /** This node replied to a client. */
   | {
       readonly kind: 'answer';
       readonly operation: OperationId;
       readonly outcome: string;
-      /** Where it was applied; for a read, the applied index it was served at. */
+      /**
+       * The index at which the operation was applied or, for a read, the applied index at which it was
+       * served.
+       */
       readonly index?: LogIndex;
       readonly reason?: string;
       readonly reasonCode?: ReasonCode;
-      /** How a read was served; absent: through the log. */
+      /** The read mode. Absent if the operation went through the log. */
       readonly read?: ReadMode | 'stale';
     }
-  /** The connection to a node; `inbound`: the one that the other keeps to this node. */
+  /** A connection to a peer went up or down. `inbound` marks the connection that the peer opened. */
   | {
       readonly kind: 'link';
       readonly peer: NodeId;
@@ -220,8 +243,8 @@ type NodeEvent =
       readonly inbound?: true;
     }
   /**
-   * A server of another system complained in its log, `times` within `forNs`; those that follow each other closely are one event, told when they are over.
-   * `worstNs`: the longest that anything took, where its log says it.
+   * An external server logged a warning `times` times within `forNs`. A burst of warnings becomes one event,
+   * recorded at the end of the burst. `worstNs` is the longest duration that the warnings mention.
    */
   | {
       readonly kind: 'complaint';
@@ -241,17 +264,17 @@ type OperationEvent =
       readonly value?: string;
       readonly expected?: string;
       readonly stale?: boolean;
-      /** How long before the call it had been due, in an open-loop workload. */
+      /** In an open-loop workload, how long after its scheduled time the call started. */
       readonly waitedNs?: Nanoseconds;
       /**
-       * In a trace made of a history: the name of the call there, its object if that stands beside the value, and the value of EDN, unless it
-       * was too long to keep.
+       * The original call in an imported history: its function name, its key if given separately, and its EDN
+       * value unless that was too long to keep.
        */
       readonly written?: { readonly f: string; readonly key?: string; readonly value?: string };
     }
   /**
-   * ok: it took effect; fail: it certainly did not; unknown: nobody can say (it stays open).
-   * `index` is the log entry that carried it.
+   * An operation completed. `ok`: it took effect. `fail`: it definitely did not. `unknown`: it may take
+   * effect at any later time. `index` is its log entry.
    */
   | {
       readonly kind: 'complete';
@@ -259,20 +282,23 @@ type OperationEvent =
       readonly outcome: 'ok' | 'fail' | 'unknown';
       readonly value?: string | null;
       readonly index?: LogIndex;
-      /** How a read was served; absent: through the log. */
+      /** The read mode. Absent if the operation went through the log. */
       readonly read?: ReadMode | 'stale';
       /** Marks an acknowledged `get` of the lab's own clients. Absent in trace version 5 and earlier. */
       readonly isRead?: true;
       readonly node?: NodeId;
       readonly attempts: number;
       readonly error?: string;
-      /** In a trace made of a history: the value of EDN with which the call ended. `isUnequal`: a compare-and-set found another value. */
+      /**
+       * The original EDN result in an imported history. `isUnequal` means that a compare-and-set found a
+       * different value.
+       */
       readonly written?: { readonly value?: string; readonly isUnequal?: true };
     };
 
-/** Besides its text, its options and its seed, what decides how a scenario goes in virtual time. */
+/** The inputs that determine a simulated scenario, other than its text, options and seed. */
 export interface SimulatedScenario {
-  /** After which it was to end, or as long as a soak was to go on. */
+  /** The run's time limit, or the duration of a soak test. */
   readonly forMs?: number;
 }
 
@@ -285,8 +311,9 @@ type RunEvent =
     }
   | { readonly kind: 'run-stopped'; readonly reason: string }
   /**
-   * Entries of one term that the nodes of a forked run have from the run that it was forked from, compacted ones too; `hash` is the
-   * chain hash at `last`. Without one they are values that Paxos nodes had accepted and nobody knew to be chosen.
+   * Entries of one term that a forked run inherits from the original run, including compacted ones. `hash` is
+   * the chain hash at `last`. Without it, the entries are Paxos values that were accepted but not known to be
+   * chosen.
    */
   | {
       readonly kind: 'inherited';
@@ -296,7 +323,7 @@ type RunEvent =
       readonly hash?: ChainHash;
       readonly entries: readonly { readonly id?: OperationId; readonly data: string }[];
     }
-  /** Written by the recorder in place of events that a source numbered but never spooled whole. */
+  /** Written by the recorder in place of events that a source numbered but never fully wrote to its spool. */
   | {
       readonly kind: 'gap';
       readonly of: SourceId;
@@ -304,12 +331,15 @@ type RunEvent =
       readonly fromSeq: number;
       readonly toSeq: number;
     }
-  /** Written by the recorder of a run of which only windows are kept: of this stretch nothing is left but its course. */
+  /**
+   * Marks a time range whose detailed events the recorder discarded, in a run that keeps only the time
+   * windows around findings.
+   */
   | { readonly kind: 'forgotten'; readonly fromNs: Nanoseconds; readonly toNs: Nanoseconds }
-  /** How the rules stood at the end for whoever checked the run while it went on, where its trace can not be checked again. */
+  /** The final results of the live checks. Recorded if the trace is too incomplete to be checked again. */
   | {
       readonly kind: 'verdict';
-      /** On which clients called. */
+      /** The number of keys that clients used. */
       readonly keys: number;
       readonly rules: readonly {
         readonly rule: string;
@@ -330,7 +360,7 @@ export type EventPayload =
   | RunEvent;
 export type EventKind = EventPayload['kind'];
 
-/** How an event is known, if its source did not record the event itself. */
+/** How an event was obtained, if its source did not record it directly. */
 export interface Provenance {
   readonly via?: Via;
   /** No log line gives the term of this event, so the importer used the last term that it knew. Such a term is not evidence. */
@@ -341,7 +371,7 @@ export type TraceEvent = EventHead & EventPayload & Provenance;
 
 const NO_NODES: ReadonlySet<SourceId> = new Set(['lab', 'load', 'recorder']);
 
-/** Whether a source or process is a node. Nodes may join a run at any time. */
+/** True if a source or process is a cluster node. Nodes may join a run at any time. */
 export function isNode(source: SourceId): boolean {
   return !NO_NODES.has(source);
 }
@@ -350,13 +380,13 @@ export function eventId(event: Pick<EventHead, 'source' | 'incarnation' | 'seq'>
   return `${event.source}/${event.incarnation}/${event.seq}`;
 }
 
-/** The columns by which a trace finds the event. */
+/** Splits an event id into the columns that identify the event in the trace database. */
 export function eventKey(id: EventId): [source: SourceId, incarnation: number, seq: number] {
   const [source = '', incarnation, seq] = id.split('/');
   return [source, Number(incarnation), Number(seq)];
 }
 
-/** Every kind of event, as a list; the type check fails when one is missing. */
+/** All event kinds. The type check fails if one is missing. */
 export const EVENT_KINDS = Object.keys({
   role: true,
   term: true,

@@ -1,7 +1,7 @@
-/** The formats that a trace can leave and enter as. Pure: the window offers them, the command line names them. */
+/** The export and import formats of traces, shared by the UI and the CLI. Pure. */
 import { hasBallots } from './protocols.ts';
 
-/** `qlab` is the trace itself. */
+/** The export formats. `qlab` is the native trace file. */
 export const EXPORT_FORMATS = [
   'qlab',
   'ndjson',
@@ -13,15 +13,21 @@ export const EXPORT_FORMATS = [
   'jepsen-log',
 ] as const;
 export type ExportFormat = (typeof EXPORT_FORMATS)[number];
-/** What is written line by line. */
+/** The export formats that are written as lines of text. */
 export type TextFormat = Exclude<ExportFormat, 'qlab'>;
 
-/** What etcd-io/raft writes has neither ballots nor holes in the log. */
+/**
+ * True if the format can represent the protocol. The etcd-io/raft format has no ballots and no gaps in the
+ * log.
+ */
 export function canTellOf(format: ExportFormat, protocol: string): boolean {
   return format !== 'etcd-ndjson' || !hasBallots(protocol);
 }
 
-/** `jepsen` is Jepsen's own log, `jepsen-edn` and `maelstrom` are histories in EDN, `server-logs` are those of etcd and of hashicorp/raft. */
+/**
+ * The import formats. `jepsen` is Jepsen's text log, `jepsen-edn` and `maelstrom` are EDN histories, and
+ * `server-logs` are logs from etcd or hashicorp/raft.
+ */
 export const IMPORT_FORMATS = [
   'ndjson',
   'etcd-ndjson',
@@ -34,7 +40,7 @@ export const IMPORT_FORMATS = [
   'server-logs',
 ] as const;
 export type ImportFormat = (typeof IMPORT_FORMATS)[number];
-/** Lists of clients' calls, which say nothing of the cluster itself. */
+/** The import formats that contain only client operations and nothing about the cluster. */
 export type HistoryFormat = Exclude<ImportFormat, (typeof OF_NODES)[number]>;
 const OF_NODES = ['ndjson', 'etcd-ndjson', 'ccf-ndjson', 'server-logs'] as const;
 
@@ -42,7 +48,7 @@ export function isHistoryFormat(format: ImportFormat): format is HistoryFormat {
   return !OF_NODES.some((known) => known === format);
 }
 
-/** Tables that the window offers as CSV; the command line knows all. */
+/** The tables that the UI offers for CSV export. The CLI can export any table. */
 export const EXPORT_TABLES = [
   'event',
   'message',
@@ -67,7 +73,7 @@ const ENDINGS: Readonly<Record<ExportFormat, string>> = {
   'jepsen-log': '.jepsen.log',
 };
 
-/** A name for the file, from the run's title. */
+/** Builds an export file name from the run's title. */
 export function exportName(title: string, format: ExportFormat, table?: string): string {
   const stem = title
     .toLowerCase()

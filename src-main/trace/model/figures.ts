@@ -1,10 +1,10 @@
-/** Counts, times and costs of a whole run. */
+/** Summary metrics of a whole run: counts, latencies and costs. */
 import type { Term } from '../../consensus/replica.ts';
 import type { OperationRow } from './rows.ts';
 
 export interface MessageFigures {
   type: string;
-  /** Copies; of those the ones that were taken in. */
+  /** The number of copies sent. `delivered` counts those that the receiver processed. */
   sent: number;
   delivered: number;
   bytes: number;
@@ -13,12 +13,12 @@ export interface MessageFigures {
 export interface OperationFigures {
   outcome: OperationRow['outcome'];
   count: number;
-  /** From invocation to completion; null without any that was completed so. */
+  /** The median time from invocation to completion, or null if no operation had this outcome. */
   p50Ms: number | null;
   p99Ms: number | null;
 }
 
-/** Counts and times over the whole run. */
+/** Message and operation metrics for the whole run. */
 export interface RunFigures {
   /** The highest term that a node entered. */
   termMax: Term;
@@ -26,21 +26,27 @@ export interface RunFigures {
   operations: OperationFigures[];
 }
 
-/** The cost of agreement. A figure is null where the trace does not show it. */
+/** The cost of reaching consensus. A metric is null if the trace lacks the data for it. */
 export interface RunCosts {
-  /** Messages between servers without heartbeats and elections of leaders, their bytes, and syncs, for each acknowledged command. */
+  /**
+   * Messages between servers per acknowledged command, excluding heartbeats and elections. `bytes` and
+   * `syncs` are also per command.
+   */
   messages: number | null;
   bytes: number | null;
   syncs: number | null;
-  /** Between servers, of the median write. */
+  /** The median number of round trips between servers per write. */
   roundTrips: number | null;
-  /** Around the election that took the place of a leader lost to a fault, as clients saw it. */
+  /** The client downtime around the election that replaced a leader lost to a fault. */
   downtimeMs: number | null;
-  /** Votes or promises of that election, and what the next leader was taught before it could lead. */
+  /**
+   * The messages of that election: votes or promises, and the catch-up that the new leader needed before it
+   * could lead.
+   */
   changeMessages: number | null;
   changeBytes: number | null;
-  /** Slots that a new leader proposed again with the value of an earlier one. */
+  /** The number of slots in which a new leader re-proposed an earlier value. */
   slotsRecovered: number | null;
-  /** Entries that no client asked for. */
+  /** The number of no-op entries, which no client requested. */
   noOps: number | null;
 }

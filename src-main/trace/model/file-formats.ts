@@ -1,8 +1,10 @@
-/** What a file of ours says of itself in its beginning, in YAML or JSON. Pure. */
+/** Matches the `format` field at the start of one of the lab's YAML or JSON files. */
 
 const FORMAT = /^[\s{]*["']?format["']?\s*:\s*["']?(quorum-lab\/[a-z-]+)/m;
 
-/** `quorum-lab/scenario`; undefined where it says nothing. */
+/**
+ * Returns the format that a file declares, such as `quorum-lab/scenario`, or undefined if it declares none.
+ */
 export function formatNamed(text: string): string | undefined {
   return FORMAT.exec(text)?.[1];
 }

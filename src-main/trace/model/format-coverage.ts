@@ -1,4 +1,7 @@
-/** The coverage of each import format, and of traces and exports that do not store theirs. Pure. */
+/**
+ * Defines the coverage of each import format, and derives it for older traces and exports that do not store
+ * it. Pure.
+ */
 import { FULL_COVERAGE, observing, type Coverage } from './coverage.ts';
 import type { ImportFormat } from './exchange-formats.ts';
 import { importedFrom } from './imported.ts';
@@ -6,10 +9,13 @@ import { importedFrom } from './imported.ts';
 /** A format of another tool. The lab's own export carries the coverage of its trace. */
 export type ExternalFormat = Exclude<ImportFormat, 'ndjson'>;
 
-/** The nemesis records what it did, but not what else went wrong. */
+/** The coverage of a Jepsen history. The nemesis records its own faults, but no other failures. */
 const JEPSEN_HISTORY = observing({ clients: 'full', faults: 'partial', times: 'exact' });
 
-/** A Raft library traces each step of its state machine. Logs are known by their terms, and syncs by the replies that follow them. */
+/**
+ * The coverage of a Raft library's trace, which records each protocol step. Only the terms of log entries are
+ * known, and fsyncs are inferred from the replies that follow them.
+ */
 const RAFT_LIBRARY_TRACE = observing({
   roles: 'full',
   terms: 'full',
@@ -38,7 +44,11 @@ const FORMAT_COVERAGE: Readonly<Record<ExternalFormat, Coverage>> = {
   }),
 };
 
-/** @param hasTimestamps whether the lines of the imported file carry timestamps */
+/**
+ * Returns the coverage of an import format.
+ *
+ * @param hasTimestamps Whether the lines of the imported file have timestamps.
+ */
 export function formatCoverage(format: ExternalFormat, hasTimestamps: boolean): Coverage {
   return hasTimestamps ? FORMAT_COVERAGE[format] : { ...FORMAT_COVERAGE[format], times: 'none' };
 }
@@ -52,7 +62,7 @@ export function deriveCoverage({ options, versions }: { options: object; version
   if (format === undefined) return observing({});
   const { times } = (options as { imported: { times?: unknown } }).imported;
   const coverage = formatCoverage(format, !String(times).startsWith('none'));
-  // The note on timestamps is hashed too, so they cannot be called exact.
+  // Redaction also hashes the note about timestamps, so they cannot be assumed to be exact.
   return format === inOptions ? coverage : { ...coverage, times: 'approximate' };
 }
 

@@ -1,14 +1,17 @@
-/** Messages that doors keep, as the state of their node tells them: the oldest by name, those behind them counted. Pure. */
+/**
+ * Tracks held messages in a node's state. The oldest are listed individually, and the rest are only counted.
+ * Pure.
+ */
 import type { NodeId } from '../../consensus/replica.ts';
 import type { TraceEvent } from './events.ts';
 import type { NodeState } from './state.ts';
 
-/** So many held messages a node's state names. */
+/** The maximum number of held messages that a node's state lists individually. */
 export const HELD_MAX = 200;
 
 type Held = Pick<NodeState, 'held' | 'heldBehind'>;
 
-/** How many messages the node's doors keep, or only those from one sender. */
+/** Counts the messages held for a node, optionally only those from one sender. */
 export function countHeld({ held, heldBehind }: Held, from?: NodeId): number {
   const named = from === undefined ? held.length : held.filter((message) => message.from === from).length;
   return (
@@ -22,7 +25,7 @@ export function countHeld({ held, heldBehind }: Held, from?: NodeId): number {
 
 export function reduceHold(node: Held, event: Extract<TraceEvent, { kind: 'hold' }>): void {
   const { message: id, from, type, term, atNs: sinceNs } = event;
-  // While some are only counted, a newer one is behind them.
+  // To preserve order, a new message is only counted as long as any older message is only counted.
   if (node.held.length < HELD_MAX && Object.keys(node.heldBehind).length === 0)
     node.held.push({ id, from, type, term, sinceNs });
   else node.heldBehind[from] = (node.heldBehind[from] ?? 0) + 1;
@@ -30,13 +33,13 @@ export function reduceHold(node: Held, event: Extract<TraceEvent, { kind: 'hold'
 
 export function reduceRelease(node: Held, event: Extract<TraceEvent, { kind: 'release' }>): void {
   if (event.how === 'twice') return;
-  // One copy of a message that waits twice.
+  // If the message is held twice, remove only one copy.
   const at = node.held.findIndex(({ id }) => id === event.message);
   if (at >= 0) {
     node.held.splice(at, 1);
     return;
   }
-  // The id of a message begins with its sender.
+  // A message id starts with its sender.
   const [from = ''] = event.message.split('/');
   const left = (node.heldBehind[from] ?? 0) - 1;
   if (left > 0) node.heldBehind[from] = left;

@@ -1,6 +1,6 @@
-/** What a trace that was made of somebody else's files says of them in its options. Pure: they may come from anywhere. */
+/** Reads import metadata from a trace's options, which are untrusted. Pure. */
 
-/** The format of those files; undefined for a run that a lab has recorded. */
+/** Returns the format that a trace was imported from, or undefined if the lab recorded the trace itself. */
 export function importedFrom(options: object): string | undefined {
   const { imported } = options as { imported?: { format?: unknown } | null };
   return typeof imported?.format === 'string' ? imported.format : undefined;

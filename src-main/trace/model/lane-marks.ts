@@ -1,4 +1,4 @@
-/** Which events are marks of a node's lane. Pure. */
+/** Decides which events appear as marks on a node's timeline lane. Pure. */
 import type { EventKind, TraceEvent } from './events.ts';
 import type { LaneMarkKind } from './timeline-rows.ts';
 
@@ -9,7 +9,7 @@ export const MARK_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
   'lease',
 ]);
 
-/** Kind and stage as the events say them -> the mark. */
+/** Maps an event's kind and stage to its lane mark. */
 const MARKS: Readonly<Record<string, LaneMarkKind>> = {
   'configuration adopted': 'configuration-adopted',
   'configuration committed': 'configuration-committed',
@@ -21,11 +21,11 @@ const MARKS: Readonly<Record<string, LaneMarkKind>> = {
   'transfer ended': 'transfer-ended',
 };
 
-/** Ends of ballots, which are counted as marks are and drawn as what they are. */
+/** Ballot outcomes. They are counted like lane marks, but drawn as ballots. */
 export const BALLOT_MARKS = ['ballot-chosen', 'ballot-outbid'] as const;
 export type BallotMark = (typeof BALLOT_MARKS)[number];
 
-/** Undefined for an event that is none. */
+/** Returns the lane mark for an event, or undefined if it has none. */
 export function markOf(event: TraceEvent): LaneMarkKind | BallotMark | undefined {
   switch (event.kind) {
     case 'ballot':

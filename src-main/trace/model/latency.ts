@@ -1,8 +1,11 @@
-/** Summaries of how long operations took. Pure. */
+/** Computes latency percentiles and histograms. Pure. */
 import type { Nanoseconds } from './events.ts';
 import type { OperationBucket } from './timeline-rows.ts';
 
-/** `latenciesNs` are those of the operations acknowledged in the bucket; the array is sorted in place. */
+/**
+ * Summarizes the operations in a time bucket. `latenciesNs` holds the latencies of its acknowledged
+ * operations and is sorted in place.
+ */
 export function operationBucket(
   span: { fromNs: Nanoseconds; toNs: Nanoseconds },
   counts: { invoked: number; failed: number; unknown: number },
@@ -19,39 +22,47 @@ export function operationBucket(
   };
 }
 
-/** The smallest value that at least this share of the values does not exceed (nearest rank); null without values. */
+/**
+ * Returns the nearest-rank percentile in milliseconds, or null if there are no values. `share` is between 0
+ * and 1.
+ */
 export function percentileMs(ascendingNs: ArrayLike<number>, share: number): number | null {
   const ns = ascendingNs[Math.max(0, Math.ceil(share * ascendingNs.length) - 1)];
   return ns === undefined ? null : ns / 1e6;
 }
 
-/** Classes of latency to a doubling: within a class values differ by at most 4.5 %. */
+/** The number of histogram buckets per doubling of latency. Values in one bucket differ by at most 4.5%. */
 const CLASSES_AN_OCTAVE = 16;
 
-/** The class of a latency: 0 up to a nanosecond; class k ends at 2^(k/16) ns. */
+/**
+ * Returns the histogram bucket of a latency. Bucket k ends at 2^(k/16) ns, and bucket 0 covers up to 1 ns.
+ */
 export function latencyClass(ns: Nanoseconds): number {
   return ns <= 1 ? 0 : Math.ceil(Math.log2(ns) * CLASSES_AN_OCTAVE);
 }
 
-/** Beyond the longest time that a trace can tell. */
+/** The number of histogram buckets, enough for the longest duration that a trace can represent. */
 const CLASS_END = 54 * CLASSES_AN_OCTAVE;
 
-/** Where a class ends. */
+/** Returns the upper bound of a histogram bucket, in milliseconds. */
 export function classEndMs(at: number): number {
   return 2 ** (at / CLASSES_AN_OCTAVE) / 1e6;
 }
 
-/** The middle of a class. */
+/** Returns the midpoint of a histogram bucket. */
 function classNs(at: number): Nanoseconds {
   return 2 ** ((at - 0.5) / CLASSES_AN_OCTAVE);
 }
 
-/** How many latencies were in each class; used for one bucket after the other, because many are made at once. */
+/** A scratch histogram. It is reused because many time buckets are computed in a row. */
 const tally = new Float64Array(CLASS_END);
 
 /**
- * As `operationBucket`, from how many latencies were in each class: percentiles are within 2.2 % of the exact ones, the longest is exact.
- * @param slots of each a class and how many it had, one after the other; the same class may come again
+ * Like `operationBucket`, but computed from histograms. Percentiles are within 2.2% of the exact values, and
+ * the maximum is exact.
+ *
+ * @param slots One flat array of (histogram bucket, count) pairs per time slot. A histogram bucket may occur
+ *   more than once.
  */
 export function bucketOfClasses(
   span: { fromNs: Nanoseconds; toNs: Nanoseconds },
@@ -64,7 +75,7 @@ export function bucketOfClasses(
   let end = 0;
   for (const classes of slots) {
     for (let at = 0; at + 1 < classes.length; at += 2) {
-      // Whatever a damaged trace says.
+      // Clamp the index, because the trace may be corrupt.
       const of = Math.min(Math.max(classes[at] ?? 0, 0), CLASS_END - 1);
       const count = classes[at + 1] ?? 0;
       tally[of] = (tally[of] ?? 0) + count;

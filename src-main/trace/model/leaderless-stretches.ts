@@ -1,9 +1,12 @@
-/** Every stretch without a leader that could commit: those that elections ended, and those that ended without one. Pure. */
+/** Lists the periods in which no leader could commit, whether or not an election ended them. Pure. */
 import type { Nanoseconds } from './events.ts';
 import type { LeaderlessClock } from './leaderless.ts';
 import type { ElectionRow, LeaderlessRow } from './rows.ts';
 
-/** How long it took to replace a leader, until the new one committed; where it had nothing to commit, until it took office. */
+/**
+ * Returns the failover time: until the new leader's first commit or, if it had nothing to commit, until its
+ * election.
+ */
 export function leaderlessMs({
   detectionMs,
   campaignMs,
@@ -20,7 +23,10 @@ export class LeaderlessStretches {
   #madeOf: readonly unknown[] = [];
   #rows: LeaderlessRow[] = [];
 
-  /** @param lasting what is known, in order, of stretches that began before `beforeNs`, whose events may be gone */
+  /**
+   * @param lasting The stored periods that started before `beforeNs`, in order. Their events may have been
+   *   discarded.
+   */
   constructor(lasting: readonly LeaderlessRow[], beforeNs: Nanoseconds) {
     this.#lasting = lasting.filter(
       ({ election, fromNs, toNs }) => election === null && fromNs < beforeNs && toNs !== null,
@@ -29,8 +35,10 @@ export class LeaderlessStretches {
   }
 
   /**
-   * In order; the last may still go on. What was before the first leader is none. The same array until something changes.
-   * @param isToCommit whether the newest leader has not committed yet, and will
+   * Returns the leaderless periods in order; the last one may still be open. The time before the first leader
+   * does not count. The same array is returned until something changes.
+   *
+   * @param isToCommit True if the latest leader is expected to commit but has not done so yet.
    */
   rows(elections: readonly ElectionRow[], clock: LeaderlessClock, isToCommit: boolean): LeaderlessRow[] {
     const { interruptions, sinceNs } = clock;
@@ -55,11 +63,12 @@ export class LeaderlessStretches {
       .map((interruption) => ({ ...interruption, election: null }));
     if (sinceNs !== null)
       others.push({ leader: lost, fromNs: sinceNs, toNs: null, endedBy: null, election: null });
-    // A new leader that lost its quorum before it had committed: that belongs to the election.
+    // If a new leader loses its quorum before its first commit, that time counts as part of the election.
     const isApart = ({ fromNs }: LeaderlessRow): boolean =>
       !ended.some((one) => one.fromNs < fromNs && fromNs < (one.toNs ?? Infinity));
     const rows = [...this.#lasting, ...ended, ...others.filter(isApart)];
-    // A leader that took office and could not commit either ended nothing: the stretch goes on.
+    // If a new leader could not commit either, the period continues, so keep only the last row for each start
+    // time.
     const byStart = new Map(rows.map((row) => [row.fromNs, row]));
     return [...byStart.values()].sort((a, b) => a.fromNs - b.fromNs);
   }

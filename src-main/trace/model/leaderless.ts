@@ -1,13 +1,14 @@
 /**
- * Leaderless time: from the last moment at which a leader could commit to the next commit by anybody. Pure. Elections take from here when
- * the leader before was lost; where the same leader commits again, there was no election, and the stretch stands here.
+ * Measures leaderless time, from the last time a leader could commit to the next commit by any leader.
+ * Elections use it to find when the previous leader was lost. If the same leader commits again without an
+ * election, the period is recorded here. Pure.
  */
 import type { LogIndex, NodeId, OperationId } from '../../consensus/replica.ts';
 import { ABILITY_KINDS, CommitAbility } from './commit-ability.ts';
 import type { EventKind, Nanoseconds, TraceEvent } from './events.ts';
 import type { LeaderlessRow } from './rows.ts';
 
-/** The events of a leader that can commit: what clients ask for, and what is committed. */
+/** The kinds of events that occur in steady state: client operations, appends and commits. */
 export const STEADY_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
   'append',
   'accept',
@@ -16,7 +17,10 @@ export const STEADY_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
   'complete',
 ]);
 
-/** Besides those, all that changes who could commit. */
+/**
+ * The kinds of events that affect leaderless time: the steady-state kinds, and all that change which leader
+ * can commit.
+ */
 export const LEADERLESS_KINDS: readonly EventKind[] = [
   ...ABILITY_KINDS,
   ...STEADY_KINDS,
@@ -32,47 +36,51 @@ const RELEASING: ReadonlySet<EventKind> = new Set<EventKind>([
   'release',
 ]);
 
-/** A stretch that a leader ended by committing again. */
+/** A leaderless period that ended because the same leader could commit again. */
 export type Interruption = Omit<LeaderlessRow, 'election'>;
 
 export class LeaderlessClock {
   readonly #ability: CommitAbility;
-  /** The last moment at which a leader could commit; null while one can, and before the first. */
+  /** The last time a leader could commit. Null while one can, and before the first leader. */
   #sinceNs: Nanoseconds | null = null;
-  /** The leader that could commit then; null once somebody was elected since. */
+  /** The leader that could commit at `#sinceNs`, or null if a leader has been elected since. */
   #lost: NodeId | null = null;
-  /** Since when the lost leader has a quorum again, and something to commit with it. */
+  /** When the lost leader regained its quorum while it had something to commit. */
   #regainedNs: Nanoseconds | null = null;
   /** Whether a node was resumed, a fault ended or a message was released since the loss. */
   #isReleased = false;
-  /** Last entry that the leader created, and how far it has committed. */
+  /** The last entry that the leader created. `#committed` is its commit index. */
   #created: LogIndex = 0;
   #committed: LogIndex = 0;
-  /** Writes that clients wait for. */
+  /** The writes that clients are waiting for. */
   readonly #waiting = new Set<OperationId>();
   readonly #interruptions: Interruption[] = [];
 
-  /** @param quorum as {@link CommitAbility} has it */
+  /** @param quorum See {@link CommitAbility}. */
   constructor(quorum = 0) {
     this.#ability = new CommitAbility(quorum);
   }
 
-  /** Since when no leader could commit; null while one can, and before the first. */
+  /**
+   * The start of the current leaderless period. Null while a leader can commit, and before the first leader.
+   */
   get sinceNs(): Nanoseconds | null {
     return this.#sinceNs;
   }
 
-  /** The leader that could commit last, while none can; null where somebody was elected since. */
+  /**
+   * During a leaderless period, the last leader that could commit. Null if a leader has been elected since.
+   */
   get lost(): NodeId | null {
     return this.#lost;
   }
 
-  /** Whether a client waits for a write. */
+  /** True if a client is waiting for a write. */
   get isAwaited(): boolean {
     return this.#waiting.size > 0;
   }
 
-  /** Stretches that no election ended, in their order. */
+  /** The leaderless periods that ended without an election, in order. */
   get interruptions(): readonly Interruption[] {
     return this.#interruptions;
   }
@@ -86,7 +94,7 @@ export class LeaderlessClock {
         this.#waiting.delete(event.operation);
         return;
       case 'forgotten':
-        // Writes and entries that were under way may have ended there.
+        // Writes and entries that were in flight may have completed in the discarded range.
         this.#waiting.clear();
         this.#created = 0;
         this.#committed = 0;
@@ -95,7 +103,7 @@ export class LeaderlessClock {
         if (event.entries !== undefined && this.#ability.leads(event.source)) this.#created = event.last;
         return;
       case 'accept':
-        // A leader of Paxos also proposes again what others proposed before.
+        // A Paxos leader also re-proposes values from earlier ballots.
         if (this.#ability.leads(event.source)) this.#created = Math.max(this.#created, event.last);
         return;
       case 'commit':
@@ -119,14 +127,14 @@ export class LeaderlessClock {
   }
 
   #lose(leader: NodeId | null, atNs: Nanoseconds): void {
-    // The lost leader had a quorum for a while, and committed nothing with it.
+    // The lost leader briefly regained its quorum but committed nothing.
     if (this.#regainedNs !== null) this.#interrupted(this.#regainedNs, 'quorum');
     this.#sinceNs = atNs;
     this.#lost = leader;
     this.#isReleased = false;
   }
 
-  /** The next commit is due to this election, even if the lost leader makes it. */
+  /** Handles an election. The next commit is attributed to it, even if the lost leader makes that commit. */
   #elect(): void {
     if (this.#regainedNs !== null) this.#interrupted(this.#regainedNs, 'quorum');
     this.#lost = null;
@@ -144,7 +152,8 @@ export class LeaderlessClock {
     this.#committed = Math.max(this.#committed, to);
     if (this.#sinceNs === null) return;
     if (this.#regainedNs !== null) this.#interrupted(atNs, 'commit');
-    // Replies that were in flight at the loss let the leader commit a little longer. Replies that are released later show no such thing.
+    // Replies that were in flight at the loss let the leader commit a little longer. Replies that are
+    // released later do not show that it could still commit.
     else if (this.#ability.leader === null && !this.#isReleased) this.#sinceNs = atNs;
   }
 

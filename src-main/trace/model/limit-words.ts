@@ -1,4 +1,4 @@
-/** Error messages of schemas that name the limit which a value breaks. */
+/** Builds schema error messages that name the limit a value exceeds. */
 import { z } from 'zod';
 
 type Issue = z.core.$ZodIssue | z.core.$ZodRawIssue;

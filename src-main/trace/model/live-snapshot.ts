@@ -1,71 +1,75 @@
-/** What is told of a run while it goes on. */
+/** The status updates that are published while a run is live. */
 import type { NodeId } from '../../consensus/replica.ts';
 import type { EventId, Nanoseconds } from './events.ts';
 import type { OperationBucket } from './timeline-rows.ts';
 import type { ElectionRow, EventDetail, FindingRow, LeaderlessRow, MessageRow } from './rows.ts';
 import type { ClusterState } from './state.ts';
 
-/** How one rule stands. unknown: it was not seen broken, and not everything could be seen. */
+/**
+ * The current status of a rule. `unknown` means that no violation was seen, but some evidence was missing.
+ */
 export interface LiveRule {
-  /** A rule of the rule book, or `linearizability`. */
+  /** The id of a rule in the rule book, or `linearizability`. */
   id: string;
   verdict: 'holds' | 'violated' | 'unknown';
-  /** How often it compared something. */
+  /** The number of comparisons that the rule has made. */
   checked: number;
-  /** How often it was broken; of many, only the first are among the findings. */
+  /** The number of violations. If there are many, only the first few become findings. */
   violations: number;
   /** Why the verdict is unknown. */
   reason?: string | null;
 }
 
-/** What is known of the rules while the run lasts. */
+/** The current results of the live checks. */
 export interface LiveChecks {
   rules: LiveRule[];
-  /** So many findings stand in the trace by now; the query `findings` has them. */
+  /** The number of findings in the trace so far. Use the `findings` query to fetch them. */
   findings: number;
-  /** How far the checks lag behind what happens. */
+  /** How far the checks lag behind the cluster. */
   behindMs: number;
-  /** The cluster is frozen as soon as something is found. */
+  /** True if the cluster will be frozen at the next finding. */
   stopsAtFinding: boolean;
-  /** While the cluster is frozen because of it. */
+  /** The finding that froze the cluster, or null if it is not frozen for that reason. */
   frozenAt: FindingRow | null;
 }
 
-/** What a live window is shown, at most 30 times a second. */
+/** The state of a live run as sent to the UI, at most 30 times per second. */
 export interface LiveSnapshot {
   runId: string;
-  /** The live edge: the time of the newest event recorded. */
+  /** The live position: the time of the latest recorded event. */
   atNs: Nanoseconds;
   state: ClusterState;
-  /** Messages delivered a second on each directed link over the last second. */
+  /** The number of messages delivered on each directed link during the last second. */
   links: { from: NodeId; to: NodeId; perSecond: number }[];
-  /** Messages of elections (PreVote, RequestVote, their replies, TimeoutNow) of the last 2 s, newest last. */
+  /**
+   * Election messages (PreVote, RequestVote, their replies and TimeoutNow) from the last 2 s, newest last.
+   */
   votes: MessageRow[];
-  /** The newest notable events (not messages), newest last, at most 50. */
+  /** The latest 50 notable events at most, excluding messages, newest last. */
   notable: EventDetail[];
-  /** Operations acknowledged since a scenario began to wait, by the event that tells of it; the newest few. */
+  /** For the latest few `wait` events of a scenario, the number of operations acknowledged since each one. */
   waits: { event: EventId; acknowledged: number }[];
-  /** Per 250 ms over the last 30 s. */
+  /** Operation statistics for the last 30 s, in 250 ms buckets. */
   operations: OperationBucket[];
-  /** Elections so far, newest last, at most 20. */
+  /** The latest 20 elections at most, newest last. */
   elections: ElectionRow[];
-  /** Stretches in which no leader could commit, newest last, at most 20. */
+  /** The latest 20 leaderless periods at most, newest last. */
   leaderless: LeaderlessRow[];
   events: number;
   messages: number;
-  /** What had happened by then is in the trace. */
+  /** All events up to this time have been written to the trace. */
   reachedNs: Nanoseconds;
-  /** Spooled but not yet recorded, bytes. */
+  /** The number of bytes that are spooled but not yet recorded. */
   backlogBytes: number;
   fileBytes: number;
-  /** The latest that a timer fired in the last 5 s. */
+  /** The largest timer delay in the last 5 s. */
   timerLatenessMsMax: number | null;
-  /** null where nobody checks the run while it lasts. */
+  /** Null if the run has no live checks. */
   checks: LiveChecks | null;
 }
 
-/** The recorder's part of it. */
+/** The part of a {@link LiveSnapshot} that the recorder produces. */
 export interface RecordedSnapshot extends Omit<LiveSnapshot, 'checks'> {
-  /** So many stand in the trace. */
+  /** The number of findings in the trace. */
   findings: number;
 }

@@ -1,11 +1,11 @@
 /**
- * The log of a node as runs of equal term: appended to at its end, cut there on a conflict, shortened from its beginning by compaction. Paxos
- * writes anywhere in it, and leaves holes.
+ * Edits a node's log, which is stored as ranges of entries with the same term. Raft appends at the end,
+ * truncates on a conflict and compacts from the start. Paxos can write at any position and leave gaps.
  */
 import type { LogIndex, Term } from '../../consensus/replica.ts';
 import type { LogRun, NodeState } from './state.ts';
 
-/** Removes everything from `first` on. */
+/** Removes all entries from index `first` onwards. */
 export function cutLog(node: NodeState, first: LogIndex): void {
   if (first > node.lastIndex) return;
   const { log } = node;
@@ -27,7 +27,7 @@ export function extendLog(node: NodeState, first: LogIndex, last: LogIndex, term
   node.lastIndex = last;
 }
 
-/** Entries take the place of whatever stood there, and of nothing else. */
+/** Overwrites the entries in the given range and leaves all others unchanged. */
 export function writeRun(node: NodeState, run: LogRun): void {
   const { first, last } = run;
   if (first > node.lastIndex) {
@@ -46,7 +46,9 @@ export function writeRun(node: NodeState, run: LogRun): void {
   node.lastIndex = Math.max(node.lastIndex, last);
 }
 
-/** What goes on where the last run ends becomes part of it. */
+/**
+ * Appends a range, merging it with the previous one if they are adjacent and have the same term and ballot.
+ */
 function pushRun(log: LogRun[], run: LogRun): void {
   const before = log[log.length - 1];
   const goesOn = before?.last === run.first - 1 && before.term === run.term && before.ballot === run.ballot;
@@ -54,7 +56,7 @@ function pushRun(log: LogRun[], run: LogRun): void {
   else log.push(run);
 }
 
-/** A snapshot holds what the entries up to `to` led to, and they are gone. */
+/** Removes the entries up to `to`, which a snapshot has replaced. */
 export function shortenLog(node: NodeState, to: LogIndex): void {
   const { log } = node;
   for (let run = log[0]; run !== undefined && run.first <= to; run = log[0]) {

@@ -1,8 +1,11 @@
-/** The logs of all nodes beside each other at a moment: the answer of the query `logs`. */
+/** The result of the `logs` query: the logs of all nodes side by side at one point in time. */
 import type { LogIndex, NodeId, Term } from '../../consensus/replica.ts';
 import type { Nanoseconds } from './events.ts';
 
-/** What a node held at a position before, and let go of at that moment: another log was right, or it died before the entry was on its disk. */
+/**
+ * An entry that a node used to hold, and when it was removed. It either conflicted with the leader's log or
+ * was lost in a crash before it reached the disk.
+ */
 export interface RemovedEntry {
   term: Term;
   atNs: Nanoseconds;
@@ -16,28 +19,29 @@ export interface LogWindow {
     commit: LogIndex;
     applied: LogIndex;
     durable: LogIndex;
-    /** Entries up to here are gone from the log; 0 while it is whole. */
+    /** The last compacted index, or 0 if nothing has been compacted. */
     compacted: LogIndex;
-    /** The entry of its newest snapshot. */
+    /** The index of the node's latest snapshot. */
     snapshot: LogIndex | null;
-    /** Terms by position; null where the node holds no entry. */
+    /** The term at each position, or null if the node has no entry there. */
     cells: (Term | null)[];
-    /** The last other entry that was there, by position; absent where none was. */
+    /** The last entry that was removed from each position. Absent if none was removed. */
     removed?: (RemovedEntry | null)[];
-    /** Ballots in which they were accepted, by position; absent where the protocol does not tell them from terms. */
+    /** The ballot in which each value was accepted. Paxos only. */
     ballots?: (Term | null)[];
-    /** The highest ballot that it has promised; absent likewise. */
+    /** The highest ballot that the node has promised. Paxos only. */
     promise?: Term;
-    /** Its last slot that is not empty, where the log may have holes before it; absent likewise. */
+    /** The node's last non-empty slot, which may have gaps before it. Paxos only. */
     last?: LogIndex;
-    /** Whether it knows that the slot is chosen, by position; absent likewise. */
+    /** For each position, whether the node knows that the slot is chosen. Paxos only. */
     known?: boolean[];
   }[];
   /**
-   * The ballot in which the chosen value was first proposed, by position, 0 where that is unknown; null while none is chosen; absent likewise. An
-   * accept quorum may hold one and nobody know it.
+   * For each position, the ballot in which the chosen value was first proposed: 0 if unknown, null if no
+   * value is chosen yet. A value is chosen once an accept quorum holds it, even if no node knows that. Paxos
+   * only.
    */
   chosen?: (Term | null)[];
-  /** What the entries say, by position from `firstIndex`, where known (`put lamp on`). */
+  /** The command at each position from `firstIndex`, such as `put lamp on`, or null if unknown. */
   commands: (string | null)[];
 }

@@ -1,9 +1,9 @@
-/** Who takes part, in words. */
+/** Describes cluster membership. */
 import type { Configuration, NodeId } from '../../consensus/replica.ts';
 
 /**
- * What a node is in a configuration. joining and leaving: a voter of one half only of a joint configuration; outsider: it takes no
- * part, because it was not let in yet or was removed.
+ * A node's status in a configuration. `joining` and `leaving` nodes vote in only one half of a joint
+ * configuration. An `outsider` has not been added yet or has been removed.
  */
 export type Standing = 'voter' | 'joining' | 'leaving' | 'learner' | 'outsider';
 
@@ -13,7 +13,7 @@ export function standingOf({ voters, outgoing, learners }: Configuration, node: 
   return learners.includes(node) ? 'learner' : 'outsider';
 }
 
-/** `n1 n2 n3`; `n1 n2 n3 → n2 n3 n4, learner n5` while joint. */
+/** Formats a configuration as `n1 n2 n3` or, while it is joint, as `n1 n2 n3 → n2 n3 n4, learner n5`. */
 export function describeMembers({ voters, outgoing, learners, learnersNext }: Configuration): string {
   if (voters.length === 0 && outgoing.length === 0 && learners.length === 0) return 'nobody';
   const half = voters.join(' ');
@@ -23,7 +23,7 @@ export function describeMembers({ voters, outgoing, learners, learnersNext }: Co
   return `${halves}, ${listening.length === 1 ? 'learner' : 'learners'} ${listening.join(' ')}`;
 }
 
-/** What an entry of kind `configuration` says, in words; undefined for any other text. */
+/** Describes the data of a `configuration` entry. Returns undefined for any other data. */
 export function describeConfigurationEntry(data: string): string | undefined {
   if (!data.startsWith('{"voters":')) return undefined;
   try {

@@ -1,14 +1,16 @@
-/** What is read of a type of message: by the recorder, by lists of types and by pictures. */
+/** Describes a message type for the recorder, the type filters and the drawings. */
 export interface MessageForm {
-  /** The message is about who leads: such ones are drawn first when there are too many. */
+  /** True for election messages, which are drawn first when there are too many messages to draw. */
   readonly isElection?: true;
-  /** What it looks like. */
+  /** The symbol that the message is drawn with. */
   readonly mark: MessageMark;
-  /** Whether it only keeps a leader in office; there are so many of these that pictures fold them. */
+  /**
+   * Returns true if the message is only a heartbeat. Heartbeats are so frequent that drawings collapse them.
+   */
   isHeartbeat?(body: object): boolean;
-  /** For answers: whether what was asked was granted; null while that is open. */
+  /** For replies, returns whether the request was granted, or null if that is not decided yet. */
   granted?(body: object): boolean | null;
-  /** What an answer is called in few words, granted and refused. */
+  /** Short labels for a positive and a negative reply. */
   readonly answers?: readonly [granted: string, refused: string];
 }
 
@@ -24,7 +26,7 @@ export type MessageMark =
   | 'snapshot-reply'
   | 'read';
 
-/** How many log entries a message carries; a recorded body says only how many and which. */
+/** Returns the number of log entries in a message. A recorded body holds only their count and indexes. */
 export function carriedEntries(body: object): number {
   const { entries } = body as { readonly entries?: unknown };
   if (Array.isArray(entries)) return entries.length;

@@ -1,4 +1,6 @@
-/** Which events somebody would want to be told of, messages and figures left out. Pure. */
+/**
+ * Selects the events that are worth showing in a summary, leaving out routine messages and counters. Pure.
+ */
 import type { OperatorInput } from '../../consensus/replica.ts';
 import type { EventKind, TraceEvent } from './events.ts';
 
@@ -28,10 +30,10 @@ export const NOTABLE_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
   'verdict',
 ]);
 
-/** Stages of a snapshot; its chunks are many. */
+/** The notable stages of a snapshot. Chunk transfers are too frequent to include. */
 export const NOTABLE_STAGES: readonly string[] = ['saved', 'installed', 'abandoned'];
 
-/** What somebody may ask of a node by hand: that it was refused is worth telling, unlike what is refused of messages. */
+/** The requests that an operator can send to a node. Rejecting one is notable, unlike rejecting a message. */
 export const ASKED_BY_HAND: readonly string[] = [
   'campaign',
   'transfer-leadership',
@@ -41,7 +43,7 @@ export const ASKED_BY_HAND: readonly string[] = [
   'forget-leader',
 ] satisfies OperatorInput['kind'][];
 
-/** Whether this one is notable, where its kind has many events. */
+/** True if the event is worth showing in a summary. For frequent kinds, only some events qualify. */
 export function isNotable(event: TraceEvent): boolean {
   switch (event.kind) {
     case 'role':

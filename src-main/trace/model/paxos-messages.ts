@@ -1,4 +1,4 @@
-/** How the messages of Paxos are read; `consensus/paxos/messages.ts` says what is in them. */
+/** Classifies the Paxos message types. Their fields are defined in `consensus/paxos/messages.ts`. */
 import type { PaxosMessage } from '../../consensus/paxos/messages.ts';
 import type { MessageForm } from './message-form.ts';
 
@@ -44,7 +44,7 @@ export const PAXOS_MESSAGE_GROUPS = [
 ] as const satisfies readonly { title: string; types: readonly (keyof typeof PAXOS_MESSAGES)[] }[];
 
 const { ReadIndex: _, ReadIndexReply: __, HeartbeatReply: ___, ...WITHOUT_LEADER } = PAXOS_MESSAGES;
-/** Nobody leads who could confirm a read. */
+/** The message types of basic Paxos, which has no leader to confirm reads. */
 export const BASIC_PAXOS_MESSAGES = WITHOUT_LEADER;
 
 export const BASIC_PAXOS_MESSAGE_GROUPS = [

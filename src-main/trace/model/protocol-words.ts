@@ -1,98 +1,103 @@
 /**
- * What a protocol calls the things that every one of them has. Traces keep one name for each (`term`, `votedFor`, `commit`), so that they can be
- * read alike; people are told the word of the protocol that ran. Pure.
+ * The terminology of each protocol. Traces use the same field names for all protocols (`term`, `votedFor`,
+ * `commit`), so that they can be processed alike, but users see the terms of the protocol that ran. Pure.
  */
 import type { NodeId, Role, Term } from '../../consensus/replica.ts';
 import type { EventKind } from './events.ts';
 import { releasedReasonForPaxos } from './released-reasons.ts';
 
 export interface ProtocolWords {
-  /** What leaderships are numbered by. */
+  /** The name of the number that orders leaders: `term` or `ballot`. */
   readonly term: string;
   readonly terms: string;
-  /** Such a number as people write it. */
+  /** Formats a term or ballot number for display. */
   number(term: Term): string;
-  /** `term 5`, `ballot 5.n2`. */
+  /** Formats a term or ballot with its name: `term 5`, `ballot 5.n2`. */
   named(term: Term): string;
-  /** A leadership where there is room for nothing else: `n3 t5`. */
+  /** Returns a compact label for a leader and its term: `n3 t5`. */
   reign(leader: NodeId, term: Term): string;
-  /** The numbers that somebody means by `5` or `2-5`, at most so many; null where it names none. */
+  /**
+   * Parses user input such as `5` or `2-5` into at most `max` term numbers. Returns null if it is invalid.
+   */
   numbers(text: string, max: number): Term[] | null;
-  /** Examples of that, for who wrote something else. */
+  /** Examples of valid input for `numbers`, shown in error messages. */
   readonly numberExamples: readonly [one: string, several: string, range: string];
-  /** Which colour a number has, counted from 1 and repeated by whoever has fewer; 0: none. */
+  /** Returns the 1-based colour index of a term, or 0 for none. Callers wrap it around their palette. */
   hue(term: Term): number;
-  /** Whether somebody leads; else every node proposes in ballots of its own. */
+  /** True if the protocol has a leader. Otherwise every node proposes in its own ballots. */
   readonly isLed: boolean;
-  /** That by which proposers contend, one at a time. */
+  /** The name of one round of competition between nodes: `election` or `ballot`. */
   readonly contest: string;
-  /** What a candidate collects. */
+  /** What a candidate collects: `vote` or `promise`. */
   readonly vote: string;
   readonly votes: string;
   readonly votedFor: string;
   readonly noVote: string;
   readonly candidates: string;
-  /** A node that decides, unlike a learner. */
+  /** The name of a voting member, as opposed to a learner. */
   readonly voter: string;
   readonly voters: string;
-  /** The verb for a node that wants to lead. */
+  /** The past-tense phrase for a node that tried to become leader. */
   readonly stood: string;
-  /** What becomes of the leader of that number where a run goes on from its disk. */
+  /** Describes what happens to the leader of the given term when a run is forked from its disk. */
   standsAgain(term: Term): string;
   readonly splitVotes: string;
-  /** `2 split`. */
+  /** The adjective in a count of failed terms, as in `2 split`. */
   readonly split: string;
-  /** How such a one ended. */
+  /** How a term without a winner ended, completing "The term ended …". */
   readonly tie: string;
   readonly roles: Readonly<Record<Role, string>>;
-  /** `leader of term 5`. */
+  /** Formats a role with its term: `leader of term 5`. */
   roleIn(role: Role, term: Term): string;
-  /** A place in the log. */
+  /** The name of a log position: `entry` or `slot`. */
   readonly entry: string;
   readonly entries: string;
-  /** The thing that stands at such a place. */
+  /** The name of the content at a log position: `entry` or `value`. */
   readonly value: string;
   readonly values: string;
-  /** The course of an entry, in a sentence. */
+  /** A sentence that summarizes the life cycle of an entry. */
   readonly entryCourse: string;
-  /** What all logs are called together. */
+  /** The heading for the logs of all nodes. */
   readonly logs: string;
   readonly committed: string;
-  /** The verb for a node that knows one as such: `n1 committed entry 5`. */
+  /** The verb for a node that learns that an entry is committed, as in `n1 committed entry 5`. */
   readonly learned: string;
-  /** The verb for what a leader without a quorum cannot do. */
+  /** The verb for what a leader cannot do without a quorum. */
   readonly toCommit: string;
-  /** The last phase of an election. */
+  /** The name of the last phase of an election. */
   readonly firstCommit: string;
-  /** What ends the time without a leader. */
+  /** The name of the event that ends a leaderless period. */
   readonly nextCommit: string;
-  /** `commit` where there is little room. */
+  /** A short label for a commit, for use where space is tight. */
   readonly commitShort: string;
   readonly noCommit: string;
   readonly nothingToCommit: string;
-  /** The last place up to which everything is. */
+  /** A short label for the commit index. */
   readonly commit: string;
-  /** The last place of what a node knows as such, and of what it has applied. */
+  /** The full label for a node's commit index. `appliedIndex` is the label for its applied index. */
   readonly commitIndex: string;
   readonly appliedIndex: string;
   readonly newestCommit: string;
   readonly commitRises: string;
-  /** Said of an entry that a node holds and does not know as committed. */
+  /** Describes an entry that a node holds but does not know to be committed. */
   notCommitted(isDurable: boolean): string;
-  /** Said of an entry that came into a log. */
+  /** The participle for an entry that was added to a log. */
   readonly appended: string;
-  /** The verb for the node by which it came to be. */
+  /** The past-tense verb for the node that created an entry. */
   readonly created: string;
-  /** The paper whose sections explain it. */
+  /** The title of the paper that explains the protocol. */
   readonly paper: string;
-  /** Its sections on how a leader comes to be. */
+  /** The sections of that paper on leader election. */
   readonly electionSections: readonly string[];
-  /** And on messages that get lost. */
+  /** The sections of that paper on message loss. */
   readonly lossSections: readonly string[];
-  /** Kinds of events that are not called what traces call them, and fields of events likewise. */
+  /**
+   * Display names for event kinds that differ from the names in the trace. `fields` does the same for event
+   * fields.
+   */
   readonly kinds: Readonly<Partial<Record<EventKind, string>>>;
   readonly fields: Readonly<Record<string, string>>;
-  /** A reason that a replica gave, with its numbers as people write them. */
+  /** Formats the term or ballot numbers in a replica's reason text for display. */
   reason(text: string): string;
 }
 
@@ -158,7 +163,7 @@ export const RAFT_WORDS: ProtocolWords = {
   reason: (text) => text,
 };
 
-/** Whoever prepares a ballot is no candidate for votes: it collects promises. */
+/** In Paxos, a node that prepares a ballot collects promises, not votes, so it is not called a candidate. */
 const PAXOS_ROLES = { ...RAFT_WORDS.roles, candidate: 'preparing' };
 
 export const PAXOS_WORDS: ProtocolWords = {
@@ -169,7 +174,7 @@ export const PAXOS_WORDS: ProtocolWords = {
   reign: (_, ballot) => ballotText(ballot),
   numbers: ballotsIn,
   numberExamples: ['5.n2', '4.n1,5.n2', '2-5'],
-  // A ballot belongs to a node: the same one has the same colour in every round.
+  // Each ballot belongs to one node, so a node's ballots have the same colour in every round.
   hue: (ballot) => ballot % ROUND,
   isLed: true,
   contest: 'election',
@@ -226,35 +231,41 @@ export const PAXOS_WORDS: ProtocolWords = {
   reason: (text) => releasedReasonForPaxos(text, ballotText),
 };
 
-/** Every node proposes: a ballot is no office, and before the first one there is none. */
+/**
+ * The terminology of basic Paxos, where every node proposes. A ballot does not make a node leader, and a node
+ * has no ballot until it first proposes.
+ */
 export const BASIC_PAXOS_WORDS: ProtocolWords = {
   ...PAXOS_WORDS,
   number: (ballot) => (ballot === 0 ? '–' : ballotText(ballot)),
   named: (ballot) => (ballot === 0 ? 'no ballot yet' : PAXOS_WORDS.named(ballot)),
   isLed: false,
   contest: 'ballot',
-  // What it is for the moment between its start and its first word.
+  // A node is briefly recorded as a follower between its start and its first role event.
   roles: { ...PAXOS_ROLES, follower: PAXOS_ROLES.proposer },
   roleIn: (role) => PAXOS_ROLES[role],
   electionSections: ['2.2', '2.4'],
 };
 
-/** The number itself where people write nothing else, so that tables align it and other tools count with it. */
+/**
+ * Returns a term as a table cell: a number if it is displayed as one, so that tables can align it and other
+ * tools can compute with it, and text otherwise.
+ */
 export function cellOf({ number }: Pick<ProtocolWords, 'number'>, term: Term): Term | string {
   const text = number(term);
   return text === String(term) ? term : text;
 }
 
-/** A ballot is a round times this, and the number of the node that began it (`consensus/paxos/ballots.ts`). */
+/** A ballot is encoded as round * ROUND + the proposer's node number (see `consensus/paxos/ballots.ts`). */
 const ROUND = 100;
 const NODES_MAX = 9;
 
-/** `5.n2` for 502; `0` before the first one. */
+/** Formats an encoded ballot: 502 becomes `5.n2`. Returns `0` if there is no ballot yet. */
 function ballotText(ballot: Term): string {
   return ballot === 0 ? '0' : `${Math.floor(ballot / ROUND)}.n${ballot % ROUND}`;
 }
 
-/** `5.n2` or 502: that ballot; `5` or `2-5`: all ballots of those rounds. */
+/** Parses ballots. `5.n2` and `502` mean one ballot; `5` and `2-5` mean all ballots of those rounds. */
 function ballotsIn(text: string, max: number): Term[] | null {
   const [, round, node] = /^(\d{1,7})\.n([1-9]\d?)$/i.exec(text) ?? [];
   if (round !== undefined) return [Number(round) * ROUND + Number(node)];
@@ -275,7 +286,7 @@ function numbersIn(text: string, max: number): Term[] | null {
   return Array.from({ length: to - from + 1 }, (_, at) => from + at);
 }
 
-/** `Ballot` for `ballot`: a word at the beginning of a heading. */
+/** Converts the first letter to upper case. */
 export function capital(word: string): string {
   return word.charAt(0).toUpperCase() + word.slice(1);
 }

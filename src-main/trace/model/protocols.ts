@@ -1,4 +1,7 @@
-/** How the traces of each protocol are read. What runs them stands in `consensus/protocols.ts`. */
+/**
+ * Describes each protocol for code that reads traces. The implementations are registered in
+ * `consensus/protocols.ts`.
+ */
 import type { ProtocolId } from '../../consensus/protocols.ts';
 import type { Command } from './commands.ts';
 import type { MessageForm } from './message-form.ts';
@@ -13,17 +16,17 @@ import { RAFT_MESSAGE_GROUPS, RAFT_MESSAGES } from './raft-messages.ts';
 
 export interface ReadProtocol {
   readonly name: string;
-  /** What sets it apart, for who chooses one. */
+  /** A summary of what distinguishes the protocol, shown when the user picks one. */
   readonly about: string;
-  /** Values are accepted in ballots, into slots that may stay empty before others. */
+  /** Set if values are accepted in ballots, into slots that may be filled out of order. */
   readonly hasBallots?: true;
-  /** Every node proposes for its own clients: there are no elections, and no leader to look for. */
+  /** Set if every node proposes for its own clients, so there are no elections and no leader. */
   readonly nobodyLeads?: true;
   readonly words: ProtocolWords;
-  /** What others can be told to do and this one cannot, each with the reason. */
+  /** The commands that this protocol does not support, each with the reason. */
   readonly lacks: Readonly<Partial<Record<Command['kind'], string>>>;
   readonly messages: Readonly<Record<string, MessageForm>>;
-  /** The types of messages by what they are for, for those who choose some. */
+  /** The message types grouped by purpose, for use in filters. */
   readonly groups: readonly { readonly title: string; readonly types: readonly string[] }[];
 }
 
@@ -89,30 +92,33 @@ const forms: ReadonlyMap<string, MessageForm> = new Map(
   Object.values(READ_PROTOCOLS).flatMap(({ messages }) => Object.entries<MessageForm>(messages)),
 );
 
-/** The types of all protocols' messages. */
+/** The message types of all protocols. */
 export const MESSAGE_TYPES = [...forms.keys()] as [MessageType, ...MessageType[]];
 
-/** Undefined for a type that no protocol of this lab has. */
+/** Returns the description of a message type, or undefined if no known protocol uses it. */
 export function messageForm(type: string): MessageForm | undefined {
   return forms.get(type);
 }
 
-/** Undefined for a protocol that this lab does not know: traces may come from elsewhere. */
+/** Looks up a protocol. Returns undefined if it is unknown, which can happen with external traces. */
 function known(protocol: string): ReadProtocol | undefined {
   return Object.hasOwn(READ_PROTOCOLS, protocol) ? READ_PROTOCOLS[protocol as ProtocolId] : undefined;
 }
 
-/** `Raft`; a protocol that this lab does not know keeps its own word. */
+/** Returns a protocol's display name, such as `Raft`. An unknown id is returned unchanged. */
 export function protocolName(protocol: string): string {
   return known(protocol)?.name ?? protocol;
 }
 
-/** Raft's words for a protocol that this lab does not know: traces from elsewhere have terms and votes, too. */
+/**
+ * Returns a protocol's terminology. Unknown protocols use Raft's, because external traces also have terms and
+ * votes.
+ */
 export function wordsOf(protocol: string): ProtocolWords {
   return known(protocol)?.words ?? RAFT_WORDS;
 }
 
-/** Why a cluster of this protocol cannot be told to do something; undefined if it can. */
+/** Returns why the protocol does not support a command, or undefined if it does. */
 export function lackOf(protocol: string, command: Command['kind']): string | undefined {
   return known(protocol)?.lacks[command];
 }

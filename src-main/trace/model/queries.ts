@@ -1,6 +1,7 @@
 /**
- * What can be asked of a trace, and the shapes of the answers. The reader process answers them from SQL; the window and the
- * command line only ever see these. All times are nanoseconds since the run's start, all windows half-open [fromNs, toNs).
+ * The queries that a trace supports, and their results. The reader process runs them in SQL; the UI and the
+ * CLI see only these types. All times are nanoseconds since the start of the run, and all time ranges are
+ * half-open: [fromNs, toNs).
  */
 import type { LogIndex, NodeId, OperationId, Term } from '../../consensus/replica.ts';
 import type { BallotAnswers } from './ballot-answers.ts';
@@ -44,22 +45,25 @@ import type {
   LaneMark,
 } from './timeline-rows.ts';
 
-/** complete: closed in order; recording: its recorder is at work; truncated: cut off, by a kill or a limit. */
+/**
+ * `complete`: the trace was closed cleanly. `recording`: the recorder is still writing it. `truncated`: a
+ * kill or a limit cut it short.
+ */
 export type TraceStatus = 'complete' | 'recording' | 'truncated';
 
 export interface TraceInfo {
   runId: string;
   title: string;
   status: TraceStatus;
-  /** Why a truncated trace ended, in words. */
+  /** A description of why the trace was truncated. */
   statusReason: string | null;
   schemaVersion: number;
   protocol: string;
   profile: string;
-  /** Every node that took part at any time, in order of their numbers. */
+  /** Every node that was ever part of the run, in numerical order. */
   nodes: NodeId[];
   seed: number;
-  /** ISO 8601 wall clock of the run's start. */
+  /** The wall-clock start time of the run, in ISO 8601 format. */
   startedAt: string;
   durationNs: Nanoseconds;
   events: number;
@@ -75,11 +79,14 @@ export interface TraceInfo {
   scenario: string | null;
   versions: Record<string, string>;
   machine: { os: string; cpu: string; cores: number };
-  /** What the trace observed. A count of something that it did not observe is 0, and means nothing. */
+  /** What the trace records. Counts of aspects that it does not record are 0 and meaningless. */
   coverage: Coverage;
-  /** Stretches of which nothing but the course is left, where only windows around findings were kept. */
+  /**
+   * The time ranges whose detailed events were discarded, in a run that keeps only the time windows around
+   * findings.
+   */
   forgotten: Stretch[];
-  /** The run that this one was forked from, and at which moment of it; null: it began by itself. */
+  /** The run and time that this run was forked from, or null if it is not a fork. */
   forkedFrom: ForkedFrom | null;
   /** Present for a scenario in virtual time, which can be replayed. */
   simulated?: SimulatedScenario;
@@ -92,18 +99,22 @@ export interface ForkedFrom {
 }
 
 /**
- * Which messages and events pass: every part that is there must hold, and within a part one of those named is enough. Heartbeats pass
- * like any other message where types, fates or a text are asked for.
+ * Filters messages and events. Every field that is set must match, and within a field any listed value
+ * matches. When filtering by type, fate or text, heartbeats are treated like any other message.
  */
 export interface TimelineFilter {
-  /** A message from or to one of these; an event that one of these recorded, or that is about its process. */
+  /**
+   * Matches messages from or to these nodes, and events that they recorded or that concern their processes.
+   */
   nodes?: NodeId[];
-  /** Types of messages (`RequestVote`) and kinds of events (`commit`); a message's own events count as of its type. */
+  /** Matches message types (`RequestVote`) and event kinds (`commit`). A message's events match its type. */
   types?: string[];
   terms?: Term[];
-  /** How the message ended; of events only those of messages pass. */
+  /** Matches messages by outcome. Events match only if they belong to such a message. */
   fates?: MessageFate[];
-  /** Found in the event's sentence or detail, in the message's words or body; ignoring case. */
+  /**
+   * A case-insensitive search in an event's description and details, or in a message's description and body.
+   */
   text?: string;
 }
 
@@ -111,54 +122,60 @@ export interface EventFilter extends TimelineFilter {
   sources?: SourceId[];
   kinds?: EventKind[];
   term?: Term;
-  /** Kinds that come in great numbers give only what somebody would want to be told. */
+  /** If true, only the notable events of frequent kinds are returned. */
   notable?: boolean;
 }
 
 export type StepKind = 'event' | 'message' | 'election' | 'fault' | 'finding' | 'term';
 
-/** What a step came to, in words. */
+/** The item that a `step` query found, with its description. */
 export interface MetStep {
   atNs: Nanoseconds;
   id: string;
   text: string;
-  /** The one that a step among ballots came to. */
+  /** The ballot that was found, when stepping through ballots. */
   ballot?: Term;
 }
 
 /** Counts over the whole trace. */
 export interface TraceTotals {
-  /** Copies of messages: `dropped` is every copy that was sent and never delivered, whatever the reason. */
+  /** Counts of message copies. `dropped` includes every copy that was never delivered, for any reason. */
   messages: { sent: number; delivered: number; dropped: number };
   operations: { invoked: number; acknowledged: number; failed: number; unknown: number };
   findings: { rule: string; text: string }[];
-  /** A row a node that proposed; absent where a leader proposes for all. */
+  /** One row per proposer. Present only in basic Paxos. */
   ballots?: BallotCount[];
 }
 
-/** Moments that tell most about a run; null where there was none. */
+/** The most informative points in a run. A field is null if the run has no such point. */
 export interface KeyMoments {
-  /** The first time that a leader was lost, and the election that this led to; never where nobody leads. */
+  /** The first loss of a leader, and the resulting election. Always null in basic Paxos. */
   leaderLost: { atNs: Nanoseconds; leader: NodeId | null; election: number | null } | null;
-  /** How that ended, as {@link LeaderlessRow} tells it; `elected`: the leader whose election ended it, if one did. */
+  /**
+   * How that leaderless period ended (see {@link LeaderlessRow}). `elected` is the new leader, if an election
+   * ended it.
+   */
   recovered: {
     atNs: Nanoseconds;
     by: 'commit' | 'election' | 'quorum';
     elected: NodeId | null;
   } | null;
-  /** The longest stretch in which a client waited and none was answered. Before the first answer the cluster was only starting. */
+  /**
+   * The longest period in which a client was waiting and no client got a reply. Startup, before the first
+   * reply, is excluded.
+   */
   unanswered: {
     fromNs: Nanoseconds;
     toNs: Nanoseconds;
-    /** The one whose answer ended it; null while nobody was answered. */
+    /** The operation whose reply ended the period, or null if it has not ended. */
     operation: OperationId | null;
   } | null;
   firstFinding: Pick<FindingRow, 'rule' | 'atNs' | 'event' | 'text'> | null;
-  /** When the first leader was elected; without one, when the nodes had started. */
+  /** When the first leader was elected or, if there was none, when the nodes had started. */
   upNs: Nanoseconds;
 }
 
-/** Query name -> its parameters and its answer. One union for the reader process, the API and the command line. */
+/** Maps each query name to its parameters and result. Shared by the reader process, the API and the CLI. */
 export interface TraceQueries {
   info: { params: object; answer: TraceInfo };
   totals: { params: object; answer: TraceTotals };
@@ -170,10 +187,12 @@ export interface TraceQueries {
     answer: { segments: LaneSegment[]; leases: LeaseStretch[] };
   };
   /**
-   * Messages that touch the window. At most `limit` rows: elections' messages first, then those with entries, then the rest;
-   * `total` says how many there are, so that a drawing can say what it leaves out: exact up to some thousands, of more those that were sent
-   * within the window, whose edges then lie within a fortieth of it. `heartbeats: false` leaves out AppendEntries
-   * without entries and the replies to them. With a filter, what does not fit is thinned evenly.
+   * Returns up to `limit` messages that overlap the time range: election messages first, then those with
+   * entries, then the rest. With a filter, excess rows are sampled evenly.
+   *
+   * `total` lets a drawing report what it omits. It is exact up to a few thousand messages. Beyond that it
+   * counts the messages sent in the range, with the edges accurate to 1/40 of its length. `heartbeats: false`
+   * omits empty AppendEntries and their replies.
    */
   messages: {
     params: {
@@ -184,14 +203,15 @@ export interface TraceQueries {
       filter?: TimelineFilter;
     };
     /**
-     * `all`: how many there would be without the filter; absent without one. `goOnNs`: the search was not through in good time, and of what was
-     * sent from then on nothing was looked at.
+     * `all` is the count without the filter, and is present only if there is a filter. `goOnNs` is set if the
+     * search ran out of time; messages sent from then on were not searched.
      */
     answer: { rows: MessageRow[]; total: number; all?: number; goOnNs?: Nanoseconds };
   };
   /**
-   * What a drawing of `buckets` columns can show of the messages that touch the window: every copy of the classes that fit into `limit`
-   * together, most telling first, and of the others (`crowded`) how many went over each link in each bucket.
+   * Returns the messages that overlap the time range, for a drawing with `buckets` columns. Message classes
+   * are returned in full, most important first, as long as they fit within `limit`. The remaining (`crowded`)
+   * classes are returned as counts per link and bucket.
    */
   traffic: {
     params: {
@@ -213,29 +233,32 @@ export interface TraceQueries {
       newestFirst?: boolean;
     };
     /**
-     * `goOnNs`: the search for a text was not through in good time. What is left of the window begins there, or with the newest first ends there;
-     * `total` counts up to there.
+     * `goOnNs` is set if a text search ran out of time. The unsearched part starts there (or ends there, with
+     * `newestFirst`), and `total` counts only the searched part.
      */
     answer: { events: EventDetail[]; total: number; goOnNs?: Nanoseconds };
   };
-  /** What changes the cluster's state, and gaps, as recorded, in order: at most `limit` behind `after`. `next`: where to go on; null at the end. */
+  /**
+   * Returns up to `limit` state-changing events and gaps after `after`, in order. `next` is the cursor for
+   * the next page, or null at the end.
+   */
   changes: {
     params: { after?: { id: EventId; atNs: Nanoseconds }; toNs: Nanoseconds; limit: number };
     answer: { events: TraceEvent[]; next: { id: EventId; atNs: Nanoseconds } | null };
   };
   event: { params: { id: EventId }; answer: EventDetail | null };
   /**
-   * `causes` is the chain that led to an event, oldest first, and ends with the event itself; `effects` is what it caused,
-   * directly and further on, in order of time; `messages` are the copies that both speak of.
+   * Returns an event's causal chain. `causes` is oldest first and ends with the event itself. `effects` lists
+   * its direct and indirect effects in time order. `messages` holds the messages that either list refers to.
    */
   chain: {
     params: { id: EventId; limit: number };
     answer: { causes: EventDetail[]; effects: EventDetail[]; messages: MessageRow[] };
   };
   /**
-   * The nearest moment of the kind before or after `atNs` (and, among events of the same moment, after `id`). With a filter, steps by
-   * event and by message meet only what passes it. `goOnNs`: nothing was met in good time; asked from that moment
-   * on, the search goes on.
+   * Finds the nearest item of a kind before or after `atNs`; `id` breaks ties between events with the same
+   * time. The filter applies when stepping by event or message. If the search runs out of time, it returns
+   * `goOnNs`, from which the caller can continue.
    */
   step: {
     params: {
@@ -249,35 +272,40 @@ export interface TraceQueries {
   };
   elections: { params: object; answer: { elections: ElectionRow[] } };
   keyMoments: { params: object; answer: KeyMoments };
-  /** Every stretch in which no leader could commit, in order. */
+  /** Returns every period in which no leader could commit, in order. */
   leaderless: { params: object; answer: { leaderless: LeaderlessRow[] } };
   /**
-   * Ballots that touch the window, where nobody leads; elsewhere there are none. Of more than `limit` the first ones; or, with `buckets`, none by
-   * itself, and `crowds` tells how many ended how in each bucket. `total` is about how many there are.
+   * Returns the basic Paxos ballots that overlap the time range. If there are more than `limit`, it returns
+   * the first ones or, if `buckets` is set, only counts per bucket in `crowds`. `total` is approximate.
    */
   ballots: {
     params: { fromNs: Nanoseconds; toNs: Nanoseconds; limit: number; buckets?: number };
     answer: { ballots: BallotRow[]; crowds: BallotCrowd[]; total: number };
   };
   faults: { params: object; answer: { faults: FaultRow[] } };
-  /** The first thousand. */
+  /** Returns the first 1,000 findings. */
   findings: { params: object; answer: { findings: FindingRow[] } };
-  /** With `allOrNone` there are no rows where there are more than `limit`. */
+  /**
+   * Returns the operations in a time range. With `allOrNone`, it returns no rows if there are more than
+   * `limit`.
+   */
   operations: {
     params: { fromNs: Nanoseconds; toNs: Nanoseconds; limit: number; allOrNone?: boolean };
     answer: { operations: OperationRow[]; total: number };
   };
   /**
-   * Exact for some thousands of operations. Of more the counts are those of slots, which are exact where buckets are a round width (1, 2 or 5
-   * of a decade, from 10 ms on) and begin at a multiple of it, else each slot counts where its middle lies; percentiles are within 2.2 %.
+   * Returns operation statistics per bucket, exact for up to a few thousand operations. Beyond that they come
+   * from precomputed time slots, and percentiles are within 2.2%. Counts then stay exact if the bucket width
+   * is a round number (1, 2 or 5 times a power of ten, at least 10 ms) and buckets start at a multiple of it.
+   * Otherwise each slot counts towards the bucket that contains its midpoint.
    */
   operationBuckets: {
     params: { fromNs: Nanoseconds; toNs: Nanoseconds; buckets: number };
     answer: { buckets: OperationBucket[] };
   };
   /**
-   * How many acknowledged operations took how long, over the whole run: classes in rising order, each from the end of the one before up to
-   * its own, which is 4.4 % further.
+   * Returns the latency histogram of all acknowledged operations, in ascending order. Each bucket starts
+   * where the previous one ends, and ends 4.4% higher.
    */
   latencies: { params: object; answer: { classes: { toMs: number; count: number }[] } };
   /** The slowest acknowledged operation that took longer than `fromNs` and at most `toNs`. */
@@ -286,8 +314,9 @@ export interface TraceQueries {
     answer: { operation: OperationRow | null };
   };
   /**
-   * Where each node's commit index rose: the index it came to in each bucket, null where it stood still; of many, by slots as above. `appended`: where
-   * a node took entries into its log, as the first of neighbouring buckets and how many they are, in turn.
+   * Returns each node's commit index at the end of each bucket, or null if it did not advance. Large ranges
+   * use precomputed time slots. `appended` lists the buckets in which a node appended entries, as flat pairs
+   * of first bucket and length.
    */
   commits: {
     params: { fromNs: Nanoseconds; toNs: Nanoseconds; buckets: number };
@@ -296,7 +325,10 @@ export interface TraceQueries {
       appended: { node: NodeId; buckets: number[] }[];
     };
   };
-  /** Membership, snapshots, transfers and lost leases; of a kind at most one a node and bucket; of many, by slots as above. */
+  /**
+   * Returns marks for membership changes, snapshots, transfers and lost leases, at most one per kind, node
+   * and bucket. Large ranges use precomputed time slots.
+   */
   marks: {
     params: { fromNs: Nanoseconds; toNs: Nanoseconds; buckets: number };
     answer: { marks: LaneMark[] };
@@ -305,22 +337,26 @@ export interface TraceQueries {
     params: { fromNs: Nanoseconds; toNs: Nanoseconds; buckets: number };
     answer: { buckets: DensityBucket[]; endNs: Nanoseconds };
   };
-  /** Null where no node ever held an entry there. Without a term, the entry that was committed, else the newest. */
+  /**
+   * Returns the history of a log entry, or null if no node ever held one at that index. Without `term`, it
+   * selects the committed entry, or else the latest.
+   */
   entryStory: { params: { index: LogIndex; term?: Term }; answer: EntryStory | null };
   /**
-   * How far a ballot of Paxos has come at a moment; null where nobody began it. The acceptances are those of the slot asked for, if the ballot
-   * proposed it, else of the one that it proposed last.
+   * Returns the progress of a Paxos ballot at a point in time, or null if no node started it. Acceptances
+   * refer to `slot` if the ballot proposed that slot, and otherwise to the last slot that it proposed.
    */
   ballot: {
     params: { ballot: Term; atNs: Nanoseconds; slot?: LogIndex | 'first' };
     answer: BallotAnswers | null;
   };
   operationStory: { params: { id: OperationId }; answer: OperationStory | null };
-  /** In order of time. */
+  /** Returns the bookmarks in time order. */
   bookmarks: { params: object; answer: { bookmarks: BookmarkRow[] } };
   /**
-   * A stretch of a source's course (`course.ts`): at most `limit` steps after the event `after` and not before `fromNs`, as a digest
-   * and, where `steps` says so, one by one. `last` is the event to go on after; null where there was no step.
+   * Returns a digest of up to `limit` steps of a source's outline (see `course.ts`), starting after the event
+   * `after` and no earlier than `fromNs`. If `steps` is true, it also returns the steps. `last` is the cursor
+   * for the next range, or null if there were no steps.
    */
   course: {
     params: {

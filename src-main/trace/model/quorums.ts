@@ -1,14 +1,14 @@
-/** Quorums that a run sets itself: those of Paxos need not be majorities. Pure. */
+/** Quorum sizes from a run's options. Paxos quorums do not have to be majorities. Pure. */
 import { isQuorum, majorityOf } from '../../consensus/members.ts';
 import type { Quorums } from '../../consensus/paxos/options.ts';
 import type { Configuration, NodeId } from '../../consensus/replica.ts';
 
 export type { Quorums } from '../../consensus/paxos/options.ts';
 
-/** 0 stands for a majority, as it does among the options. */
+/** Majority quorums for both phases. As in the options, 0 means a majority. */
 export const MAJORITIES: Quorums = { prepare: 0, accept: 0 };
 
-/** The quorums in a run's options; majorities where those say nothing that makes sense. */
+/** Reads the quorum sizes from a run's options. Missing or invalid values default to a majority. */
 export function quorumsIn(options: object): Quorums {
   const { quorums } = options as { quorums?: { prepare?: unknown; accept?: unknown } | null };
   return { prepare: countOr0(quorums?.prepare), accept: countOr0(quorums?.accept) };
@@ -22,7 +22,10 @@ export function neededOf(voters: number, quorum: number): number {
   return quorum === 0 ? majorityOf(voters) : quorum;
 }
 
-/** Whether those who are there suffice; while a configuration is joint, in both halves of it. */
+/**
+ * True if the nodes that satisfy `there` form a quorum. A joint configuration needs a majority in both
+ * halves.
+ */
 export function suffice(
   configuration: Pick<Configuration, 'voters' | 'outgoing'>,
   quorum: number,

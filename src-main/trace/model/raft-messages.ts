@@ -1,4 +1,4 @@
-/** How Raft's messages are read; `consensus/raft/messages.ts` says what is in them. */
+/** Classifies the Raft message types. Their fields are defined in `consensus/raft/messages.ts`. */
 import type { RaftMessage } from '../../consensus/raft/messages.ts';
 import { carriedEntries, type MessageForm } from './message-form.ts';
 

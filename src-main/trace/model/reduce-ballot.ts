@@ -1,4 +1,4 @@
-/** Folds a proposer's own ballots into its node's state, where nobody leads. */
+/** Applies a basic Paxos `ballot` event to the proposer's state. */
 import type { TraceEvent } from './events.ts';
 import type { NodeState } from './state.ts';
 

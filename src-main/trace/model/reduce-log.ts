@@ -1,4 +1,4 @@
-/** Folds what happens to a node's log, on its disk and in its state machine, into its state. Pure. */
+/** Applies log, disk and state machine events to a node's state. Pure. */
 import type { TraceEvent } from './events.ts';
 import { cutLog, extendLog, shortenLog, writeRun } from './log-runs.ts';
 import type { NodeState } from './state.ts';
