@@ -7,6 +7,9 @@ import type { Configuration, NodeId } from '../../consensus/replica.ts';
  */
 export type Standing = 'voter' | 'joining' | 'leaving' | 'learner' | 'outsider';
 
+/** The description of an empty configuration. */
+export const NO_MEMBERS = 'no members';
+
 export function standingOf({ voters, outgoing, learners }: Configuration, node: NodeId): Standing {
   if (voters.includes(node)) return outgoing.length === 0 || outgoing.includes(node) ? 'voter' : 'joining';
   if (outgoing.includes(node)) return 'leaving';
@@ -15,7 +18,7 @@ export function standingOf({ voters, outgoing, learners }: Configuration, node: 
 
 /** Formats a configuration as `n1 n2 n3` or, while it is joint, as `n1 n2 n3 → n2 n3 n4, learner n5`. */
 export function describeMembers({ voters, outgoing, learners, learnersNext }: Configuration): string {
-  if (voters.length === 0 && outgoing.length === 0 && learners.length === 0) return 'nobody';
+  if (voters.length === 0 && outgoing.length === 0 && learners.length === 0) return NO_MEMBERS;
   const half = voters.join(' ');
   const halves = outgoing.length === 0 ? half : `${outgoing.join(' ')} → ${half}`;
   const listening = [...learners, ...learnersNext];

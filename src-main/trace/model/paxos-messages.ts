@@ -26,7 +26,7 @@ export const PAXOS_MESSAGES = {
     mark: 'snapshot-reply',
     granted: ({ installed, reason }: Body) =>
       installed === true ? true : reason === undefined ? null : false,
-    answers: ['installed', 'refused'],
+    answers: ['installed', 'rejected'],
   },
   ReadIndex: { mark: 'read' },
   ReadIndexReply: {

@@ -30,7 +30,7 @@ export interface ReadProtocol {
   readonly groups: readonly { readonly title: string; readonly types: readonly string[] }[];
 }
 
-const FIXED = 'who takes part in Paxos is settled when the cluster begins.';
+const FIXED = 'membership in Paxos is fixed when the cluster starts.';
 const FIXED_MEMBERS = {
   'add-node': FIXED,
   promote: FIXED,
@@ -40,13 +40,13 @@ const FIXED_MEMBERS = {
   'change-membership': FIXED,
   'leave-joint': FIXED,
 } as const satisfies ReadProtocol['lacks'];
-const NOBODY_LEADS = 'in basic Paxos nobody leads: every node proposes for its own clients.';
+const NOBODY_LEADS = 'basic Paxos has no leader; every node proposes for its own clients.';
 
 export const READ_PROTOCOLS = {
   raft: {
     name: 'Raft',
     about:
-      'Only a node whose log is recent enough can win an election, so a new leader has every committed entry.',
+      'Only a node with an up-to-date log can win an election, so a new leader has every committed entry.',
     words: RAFT_WORDS,
     lacks: {},
     messages: RAFT_MESSAGES,
@@ -55,12 +55,13 @@ export const READ_PROTOCOLS = {
   paxos: {
     name: 'Paxos',
     about:
-      'Multi-Paxos: any node can win a ballot, and learns from the promises what it lacks. Who takes part is fixed.',
+      'Multi-Paxos: any node can win a ballot, and it learns missing values from the promises. Membership is fixed.',
     hasBallots: true,
     words: PAXOS_WORDS,
     lacks: {
       ...FIXED_MEMBERS,
-      transfer: 'in Paxos nobody hands over; a node that times out may win, however much it lacks.',
+      transfer:
+        'Paxos has no leadership transfer; any node that times out can win, however far behind it is.',
     },
     messages: PAXOS_MESSAGES,
     groups: PAXOS_MESSAGE_GROUPS,
@@ -68,7 +69,7 @@ export const READ_PROTOCOLS = {
   'basic-paxos': {
     name: 'Basic Paxos',
     about:
-      'Every node proposes, and each slot is decided by itself: two proposers can outbid each other again and again.',
+      'Every node proposes, and each slot is decided independently. Two proposers can keep preempting each other (livelock).',
     hasBallots: true,
     nobodyLeads: true,
     words: BASIC_PAXOS_WORDS,

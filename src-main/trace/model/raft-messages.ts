@@ -27,7 +27,7 @@ export const RAFT_MESSAGES = {
     isElection: true,
     mark: 'pre-vote-reply',
     granted: ({ granted }: Body) => flag(granted),
-    answers: ['promise', 'no promise'],
+    answers: ['pre-vote', 'no pre-vote'],
   },
   AppendEntries: { mark: 'entries', isHeartbeat: (body) => carriedEntries(body) === 0 },
   AppendEntriesReply: {
@@ -35,7 +35,7 @@ export const RAFT_MESSAGES = {
     isHeartbeat: ({ success, matchIndex, prevLogIndex }: Body) =>
       success === true && matchIndex === prevLogIndex,
     granted: ({ success }: Body) => flag(success),
-    answers: ['ok', 'refused'],
+    answers: ['ok', 'rejected'],
   },
   TimeoutNow: { isElection: true, mark: 'hand-over' },
   InstallSnapshot: { mark: 'snapshot' },
@@ -43,7 +43,7 @@ export const RAFT_MESSAGES = {
     mark: 'snapshot-reply',
     granted: ({ installed, reason }: Body) =>
       installed === true ? true : reason === undefined ? null : false,
-    answers: ['installed', 'refused'],
+    answers: ['installed', 'rejected'],
   },
   ReadIndex: { mark: 'read' },
   ReadIndexReply: {
