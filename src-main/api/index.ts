@@ -38,7 +38,7 @@ export {
   wholeSpanText,
 } from '../trace/model/amounts.ts';
 export { csvFile, csvLine } from '../trace/model/csv.ts';
-export { describeCommand } from '../trace/model/describe.ts';
+export { describeCommand } from '../trace/model/describe-command.ts';
 export { formatNamed } from '../trace/model/file-formats.ts';
 export { NotText, replaceUnprintable, textOf } from '../trace/model/text.ts';
 export type * from '../checks/model/verdict.ts';

@@ -1,4 +1,5 @@
 /** Turns events into one-sentence descriptions for users. Pure. */
+import { describeOperatorEvent } from './describe-command.ts';
 import { describeComplaint } from './describe-complaint.ts';
 import { describeMembership, grouped } from './describe-membership.ts';
 import { describePaxos } from './describe-paxos.ts';
@@ -8,8 +9,6 @@ import type { ProtocolWords } from './protocol-words.ts';
 import { hasBallots, wordsOf } from './protocols.ts';
 import { termText } from './state.ts';
 import { describeRecorded } from './faults/describe-fault.ts';
-import { toldCommand } from './told-command.ts';
-import { valueInWords } from './value-words.ts';
 import { countOutcomes } from './rule-outcome.ts';
 
 /**
@@ -199,10 +198,8 @@ function describeSurroundings(event: TraceEvent, words: ProtocolWords): string {
       return `${event.node} is paused`;
     case 'process-resumed':
       return `${event.node} resumes`;
-    case 'operator': {
-      const asked = `${event.origin} asks: ${describeCommand(event.command, words)}`;
-      return event.refused === undefined ? asked : `${asked} – refused: ${event.refused}`;
-    }
+    case 'operator':
+      return describeOperatorEvent(event, words);
     case 'fault-started':
       return `Fault ${event.fault} starts: ${faultWords(event)}`;
     case 'fault-ended':
@@ -280,73 +277,6 @@ function describeExit(event: Extract<TraceEvent, { kind: 'process-exited' }>): s
       return `${node} ${reason} (${how})${detail}`;
     }
   }
-}
-
-/** Describes what an operator asked for, without who asked or whether it was refused. */
-export function describeCommand(command: object, protocol: ProtocolWords): string {
-  const telling = tellingWords(command, protocol);
-  if (telling !== undefined) return telling;
-  const fields = Object.entries(command).filter(([name]) => name !== 'kind');
-  const kind = (command as { kind?: unknown }).kind;
-  const aside = asideWords(command);
-  if (aside !== undefined) return aside;
-  const told = toldCommand(command);
-  if (told?.kind === 'workload' && told.perSecond !== undefined)
-    return `workload of ${told.clients} clients, ${told.perSecond} operations a second`;
-  const words = fields.map(([name, value]) => {
-    const text = typeof value === 'string' ? value : (changesWords(value) ?? valueInWords(value));
-    if (name === 'changes' || (kind === 'set-options' && name === 'options')) return text;
-    if (name === 'only' && value === true) return 'and no other';
-    if (name === 'node' && 'key' in command) return `at ${text}`;
-    if (name === 'transition') return `(${text})`;
-    return ['node', 'key', 'value', 'step'].includes(name) ? text : `${name} ${text}`;
-  });
-  return [typeof kind === 'string' ? kind : 'command', ...words].join(' ');
-}
-
-/** What is noted of whoever does an exercise; undefined for anything else. */
-function asideWords(given: object): string | undefined {
-  const { kind, ...note } = given as Readonly<Record<string, unknown>>;
-  if (kind === 'hand-over') return 'whoever does the exercise may begin';
-  if (kind === 'point') return `this should not have been: ${String(note['event'] ?? 'as the lab knows')}`;
-  if (kind === 'answer' && 'question' in note) return 'a question is answered';
-  if (kind === 'hint') return `hint ${String(note['hint'])} is read`;
-  if (kind === 'stuck')
-    return note['on'] === true ? 'somebody is stuck, and waits for help' : 'nobody is stuck any more';
-  return undefined;
-}
-
-/** Commands that a list of their fields would tell badly; undefined for any other. */
-function tellingWords(given: object, { entries, committed }: ProtocolWords): string | undefined {
-  const command = toldCommand(given);
-  switch (command?.kind) {
-    case 'fork':
-      return (
-        command.from && `go on from ${(command.from.atNs / 1e9).toFixed(3)} s of “${command.from.title}”`
-      );
-    case 'fork-checked':
-      return `${entries} up to ${command.index} are those that were ${committed}, on ${someOf(command.same)}`;
-    case 'inject': {
-      const words = describeRecorded(command.fault);
-      return words && `inject ${words}${command.forMs === undefined ? '' : ` for ${command.forMs} ms`}`;
-    }
-    case 'stepping':
-      return command.on ? 'freeze the cluster' : 'let the cluster go on';
-    case 'stop-at-finding':
-      return command.on ? 'freeze the cluster at the next finding' : 'go on whatever is found';
-    default:
-      return undefined;
-  }
-}
-
-/** `add-learner n4, remove n1`; undefined for anything but changes of membership. */
-function changesWords(value: unknown): string | undefined {
-  if (!Array.isArray(value)) return undefined;
-  const words = value.map((change: unknown) => {
-    const { kind, node } = (change ?? {}) as { kind?: unknown; node?: unknown };
-    return typeof kind === 'string' && typeof node === 'string' ? `${kind} ${node}` : undefined;
-  });
-  return words.includes(undefined) ? undefined : words.join(', ');
 }
 
 function describeCall(event: Extract<TraceEvent, { kind: 'invoke' }>): string {
