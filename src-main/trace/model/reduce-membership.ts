@@ -1,4 +1,4 @@
-/** Folds what a node says of configurations, leases, transfers and snapshots into its state. Pure. */
+/** Applies configuration, lease, transfer and snapshot events to a node's state. Pure. */
 import { isMember } from '../../consensus/members.ts';
 import type { Configuration } from '../../consensus/replica.ts';
 import type { TraceEvent } from './events.ts';
@@ -10,10 +10,11 @@ type Said<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { kind: Kind }>
 export function reduceConfiguration(node: NodeState, event: Said<'configuration'>): void {
   const { stage, index, configuration } = event;
   if (stage === 'committed') {
-    // An older one may be committed while the next is in force already.
+    // An older configuration can be committed while a newer one is already active.
     const inForce = node.configuration;
     if ((inForce?.index ?? 0) > index) return;
-    // After a restart it is not known which entry brought the one in force, and the older ones are committed anew.
+    // After a restart, the index of the active configuration is unknown, and older configurations are
+    // committed again.
     if (inForce?.index === null && !isSame(inForce.configuration, configuration)) return;
     node.configuration = { configuration, index, committed: true };
     partFromOthers(node, configuration);
@@ -27,7 +28,7 @@ function isSame(one: Configuration, other: Configuration): boolean {
   return JSON.stringify(one) === JSON.stringify(other);
 }
 
-/** A leader follows nobody any more who is no member. */
+/** Drops the leader's progress records for nodes that are no longer members. */
 function partFromOthers({ progress }: NodeState, configuration: Configuration): void {
   for (const peer of Object.keys(progress)) {
     if (!isMember(configuration, peer)) Reflect.deleteProperty(progress, peer);
@@ -61,7 +62,8 @@ export function reduceSnapshot(node: NodeState, event: Said<'snapshot'>): void {
       node.incoming = { from: peer ?? '', index, bytes: event.bytes ?? 0, total: event.total ?? 0 };
       break;
     case 'abandoned':
-      // To a follower, who will be sent it again, or from the leader.
+      // With a peer, this is the leader, which will resend the snapshot. Without one, the follower discards
+      // what it received.
       if (peer === undefined) node.incoming = null;
       break;
     case 'installed':
@@ -70,7 +72,10 @@ export function reduceSnapshot(node: NodeState, event: Said<'snapshot'>): void {
   }
 }
 
-/** The log, or of Paxos what stands up to there, gives way to another node's snapshot; the state follows with `restore`. */
+/**
+ * Replaces the log (in Paxos, only the slots up to `index`) with another node's snapshot. The state machine
+ * follows with a `restore` event.
+ */
 function install(node: NodeState, { index, term, hash, keepsBehind }: Said<'snapshot'>): void {
   node.incoming = null;
   node.snapshot = { index, term };

@@ -1,4 +1,4 @@
-/** Folds the life of a node's process into its state: spawned, started on its disk, paused, ended. */
+/** Applies process lifecycle events (spawn, start, pause and exit) to a node's state. */
 import type { ComparedLogs } from '../../consensus/reasons.ts';
 import { isVoter } from '../../consensus/members.ts';
 import type { Configuration } from '../../consensus/replica.ts';
@@ -19,7 +19,7 @@ type ProcessKind =
   | 'process-paused'
   | 'process-resumed';
 
-/** A dead node keeps the term, vote and log it was last seen with; its status says that it is dead. */
+/** Applies a process event. A node that is down keeps its last known term, vote and log. */
 export function reduceProcess(node: NodeState, event: Extract<TraceEvent, { kind: ProcessKind }>): void {
   switch (event.kind) {
     case 'process-spawned':
@@ -61,10 +61,15 @@ export function enterStatus(node: NodeState, status: NodeStatus, atNs: number): 
   node.statusSinceNs = atNs;
 }
 
-/** Where nothing more is told of a log, what it held at the start is soon not true any more. */
+/**
+ * The log to show if the trace does not record appends, because the initial contents would soon be out of
+ * date.
+ */
 const UNTOLD_LOG = { lastIndex: 0, applied: 0, log: [] };
 
-/** What an incarnation found on its disk; everything volatile begins anew (Figure 2). */
+/**
+ * Loads the state that a new incarnation found on disk, and resets all volatile state (Raft paper, Figure 2).
+ */
 export function reduceStart(node: NodeState, event: Extract<TraceEvent, { kind: 'node-started' }>): void {
   node.incarnation = event.incarnation;
   node.pid = event.untold?.includes('pid') === true ? null : event.pid;
@@ -92,11 +97,11 @@ export function reduceStart(node: NodeState, event: Extract<TraceEvent, { kind: 
   node.log = log.map((run) => ({ ...run }));
   const [oldest] = log;
   node.compacted = oldest === undefined ? (event.snapshot?.index ?? 0) : oldest.first - 1;
-  // It may begin with a hole.
+  // A Paxos log may start with a gap.
   if (oldest?.ballot !== undefined) node.compacted = Math.min(node.compacted, event.applied);
   node.snapshot =
     event.snapshot === undefined ? null : { index: event.snapshot.index, term: event.snapshot.term };
-  // On an empty disk it can only be the first one.
+  // With an empty log, this must be the initial configuration.
   const first = event.lastIndex === 0;
   node.configuration =
     configuration === undefined
@@ -113,7 +118,10 @@ export function reduceStart(node: NodeState, event: Extract<TraceEvent, { kind: 
   setError(node, null);
 }
 
-/** A node that comes back on another disk than it is known by has forgotten its votes or promises, and only learns. */
+/**
+ * True if the node is a voter. A node that restarts with a different disk has lost its votes or promises, so
+ * it can only be a learner.
+ */
 function mayVote(
   configuration: Configuration,
   { source, storageId }: Extract<TraceEvent, { kind: 'node-started' }>,
@@ -123,7 +131,7 @@ function mayVote(
   return isOwnDisk && isVoter(configuration, source);
 }
 
-/** Sets the node's last error or refusal. `refusedLogs` always belongs to the current `error`. */
+/** Sets the node's last error or rejection. `refusedLogs` always belongs to the current `error`. */
 export function setError(node: NodeState, error: string | null, refusedLogs?: ComparedLogs): void {
   node.error = error;
   if (refusedLogs !== undefined) node.refusedLogs = refusedLogs;

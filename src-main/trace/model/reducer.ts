@@ -1,6 +1,6 @@
 /**
- * Folds events into the state of the cluster. Pure, and the same for the live view, replay, command line and grading, so
- * that they cannot disagree. Feed it in the order of (atNs, source, incarnation, seq).
+ * Reduces events to the cluster state. The live view, replay, CLI and grader all use this reducer, so they
+ * cannot disagree. Pass the events ordered by (atNs, source, incarnation, seq). Pure.
  */
 import { toldCommand } from './told-command.ts';
 import { isVoter } from '../../consensus/members.ts';
@@ -14,7 +14,7 @@ import { reduceConfiguration, reduceLease, reduceSnapshot, reduceTransfer } from
 import { enterStatus, reduceProcess, reduceStart, setError } from './reduce-process.ts';
 import type { ClusterState, NodeState } from './state.ts';
 
-/** The kinds that `reduce` looks at; all others leave the state as it is but for its time. */
+/** The kinds of events that `reduce` processes. All others only advance the state's time. */
 export const STATE_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
   'run-started',
   'process-spawned',
@@ -62,7 +62,7 @@ export function isChange(kind: EventKind): boolean {
   return STATE_KINDS.has(kind) || kind === 'gap';
 }
 
-/** Before anything happened: every node absent. */
+/** Returns the state before the first event, in which every node is absent. */
 export function initialState(nodes: readonly NodeId[]): ClusterState {
   return {
     atNs: 0,
@@ -73,7 +73,7 @@ export function initialState(nodes: readonly NodeId[]): ClusterState {
   };
 }
 
-/** A state as an earlier version of the lab stored it: what it did not know of yet is as before anything happened. */
+/** Upgrades a state stored by an earlier version, giving the missing fields their initial values. */
 export function revive(stored: ClusterState): ClusterState {
   for (const fault of stored.faults) fault.parameters ??= {};
   for (const [at, node] of stored.nodes.entries()) {
@@ -90,7 +90,7 @@ export function revive(stored: ClusterState): ClusterState {
   return stored;
 }
 
-/** Changes `state` to what it is after `event` and returns it. A node that is not known yet joins it. */
+/** Applies `event` to `state` in place and returns the state. Unknown nodes are added to it. */
 export function reduce(state: ClusterState, event: TraceEvent): ClusterState {
   if (event.atNs > state.atNs) state.atNs = event.atNs;
   switch (event.kind) {
@@ -137,7 +137,7 @@ function nodeOf(state: ClusterState, id: NodeId): NodeState | undefined {
   return undefined;
 }
 
-/** Late comers take their place among the others by their number. */
+/** Returns a node's state, inserting a new node in sorted order if necessary. */
 function nodeOrNew(state: ClusterState, id: NodeId): NodeState {
   const known = nodeOf(state, id);
   if (known !== undefined) return known;
@@ -147,7 +147,7 @@ function nodeOrNew(state: ClusterState, id: NodeId): NodeState {
   return node;
 }
 
-/** The order of nodes: `n2` before `n10`, and names by the alphabet. */
+/** Compares node ids in natural order: `n2` before `n10`, and other names alphabetically. */
 export function byNumber(a: NodeId, b: NodeId): number {
   const isNumbered = NUMBERED.exec(a)?.[1] === NUMBERED.exec(b)?.[1];
   return (isNumbered ? a.length - b.length : 0) || (a < b ? -1 : Number(a > b));
@@ -217,7 +217,7 @@ function reduceNode(node: NodeState, event: TraceEvent): void {
       node.votedFor = null;
       break;
     case 'vote':
-      // A promise for one slot says nothing of the others.
+      // A lower promise for a single slot must not overwrite the node's highest promise.
       if (event.slot !== undefined && event.term < node.term) break;
       node.term = event.term;
       node.votedFor = event.candidate;
@@ -305,7 +305,9 @@ function enterRole(node: NodeState, role: Role, term: Term, atNs: number): void 
   }
 }
 
-/** A candidate has its own vote from the start, although it records the tally only after the vote is on disk. */
+/**
+ * Counts a candidate's own vote immediately, although it records the tally only after the vote is on disk.
+ */
 function countOwnVote(node: NodeState): void {
   if (node.role !== 'candidate' && node.role !== 'pre-candidate') return;
   // A server that is being removed may start an election, but its own vote does not count (dissertation §4.2.2).

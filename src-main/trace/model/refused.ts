@@ -1,2 +1,2 @@
-/** What was asked for cannot be done now; the message says why, in one sentence. */
+/** Thrown when a request cannot be carried out right now. The message gives the reason in one sentence. */
 export class Refused extends Error {}

@@ -52,12 +52,15 @@ export function withReasonCode(payload: EventPayload, source: string): EventPayl
   return facts === undefined ? payload : ({ ...payload, ...facts } as EventPayload);
 }
 
-/** Whether the error is `k holds "1", not "2"`, which early exports of histories gave for a compare-and-set that found another value. */
+/**
+ * True if the error has the form `k holds "1", not "2"`, which early history exports used for a failed
+ * compare-and-set.
+ */
 export function isReleasedCasMismatch(error: string): boolean {
   return CAS_MISMATCH.test(error);
 }
 
-/** Shows a released reason in the terms of Paxos: such texts hold ballots as raw numbers (502 for `5.n2`). */
+/** Converts a stored reason text to Paxos terms. Such texts contain encoded ballots (502 for `5.n2`). */
 export function releasedReasonForPaxos(reason: string, ballotText: (ballot: number) => string): string {
   return reason
     .replace(BALLOT_NUMBER, (_, before: string, ballot: string) => `${before} ${ballotText(Number(ballot))}`)

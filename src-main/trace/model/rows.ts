@@ -1,15 +1,18 @@
-/** What a trace holds, one by one: events, messages, operations, elections, faults, findings and bookmarks. Times are since the run's start. */
+/**
+ * The row types that queries return: events, messages, operations, elections, faults, findings and bookmarks.
+ * Times are relative to the start of the run.
+ */
 import type { LogIndex, NodeId, OperationId, Term } from '../../consensus/replica.ts';
 import type { EventId, FaultId, MessageId, Nanoseconds, TraceEvent } from './events.ts';
 
 export interface EventDetail {
   id: EventId;
   event: TraceEvent;
-  /** One sentence for a person. */
+  /** A one-sentence description of the event. */
   text: string;
 }
 
-/** How one copy of a message ended. */
+/** The outcome of one copy of a message. */
 export type MessageFate = 'delivered' | 'arrived' | 'dropped' | 'lost' | 'under-way';
 
 export interface MessageRow {
@@ -24,9 +27,9 @@ export interface MessageRow {
   fate: MessageFate;
   reason: string | null;
   bytes: number;
-  /** Entries carried (AppendEntries), else 0. */
+  /** The number of log entries in the message. */
   entries: number;
-  /** For replies: whether the request was granted or accepted; null where that makes no sense. */
+  /** For replies, whether the request was granted or accepted. Null if not applicable. */
   granted: boolean | null;
 }
 
@@ -50,59 +53,60 @@ export interface OperationRow {
 }
 
 export interface ElectionRow {
-  /** Ordinal in the run, from 1. */
+  /** The election's 1-based position in the run. */
   number: number;
   term: Term;
   leader: NodeId;
-  /** The leader that went before, if any. */
+  /** The previous leader, if any. */
   previousLeader: NodeId | null;
-  /** The last moment at which a leader could commit; null where none was lost, or nobody can say when. */
+  /** The last time a leader could commit. Null if no leader was lost or the time is unknown. */
   lostNs: Nanoseconds | null;
   /**
-   * Start of the election: `lostNs`, else the first candidacy; for the first election the moment when a majority of the voters
-   * had started, if that was earlier.
+   * The start of the election: `lostNs` if known, and otherwise the first candidacy. The first election
+   * starts when a majority of the voters has started, if that is earlier.
    */
   startedNs: Nanoseconds;
   /**
-   * When somebody first stood since then, or asked whether they could win (PreVote) and then stood on: detection ends here. Before
-   * `startedNs` where that candidacy itself took the quorum away from the leader.
+   * The end of the detection phase: the first candidacy, or the start of the pre-vote that led to it. It is
+   * earlier than `startedNs` if that candidacy itself cost the leader its quorum.
    */
   firstCandidacyNs: Nanoseconds;
   electedNs: Nanoseconds;
-  /** First commit by the new leader in its own term; null if it never came. */
+  /** The new leader's first commit in its own term, or null if there was none. */
   firstCommitNs: Nanoseconds | null;
-  /** The parts of the leaderless time. */
+  /** The first phase of the leaderless time. `campaignMs` and `firstCommitMs` are the other two. */
   detectionMs: number;
   campaignMs: number;
-  /** Null where it never came, or nothing waited to be committed. */
+  /** Null if the leader never committed or had nothing to commit. */
   firstCommitMs: number | null;
   /**
-   * Longest span without an acknowledged client operation that overlaps the election; null where no operation was
-   * acknowledged on both sides of it.
+   * The longest interval without an acknowledged client operation that overlaps the election. Null unless
+   * operations were acknowledged both before and after it.
    */
   downtimeMs: number | null;
-  /** Terms within this election in which two or more stood and nobody won. */
+  /** The number of terms in this election that had two or more candidates and no winner. */
   splitVotes: number;
   candidates: NodeId[];
-  /** Who granted the leader their vote; promises of a PreVote are none. */
+  /** The nodes that voted for the leader. Pre-votes do not count. */
   voters: NodeId[];
-  /** The event in which the leader took office. */
+  /** The event in which the node became leader. */
   event: EventId;
 }
 
-/** A stretch from the last moment at which a leader could commit to the next commit by anybody. */
+/** A period from the last time a leader could commit to the next commit by any leader. */
 export interface LeaderlessRow {
-  /** The leader that was lost; null where that is not known. */
+  /** The leader that was lost, or null if unknown. */
   leader: NodeId | null;
   fromNs: Nanoseconds;
-  /** Null while it lasts. */
+  /** Null while the period is still open. */
   toNs: Nanoseconds | null;
   /**
-   * commit: somebody committed. Where there was nothing to commit, election: a leader took office; quorum: the same leader had a
-   * quorum again. Null while it lasts.
+   * What ended the period: normally a `commit`. If there was nothing to commit, `election` means that a
+   * leader was elected, and `quorum` that the same leader regained its quorum. Null while the period is still
+   * open.
    */
   endedBy: 'commit' | 'election' | 'quorum' | null;
-  /** Number of the election that ended it; null without one. */
+  /** The number of the election that ended the period, or null if there was none. */
   election: number | null;
 }
 
@@ -114,43 +118,49 @@ export interface FaultRow {
   toNs: Nanoseconds | null;
   parameters: object;
   event: EventId;
-  /** When the first node applied and lifted the fault. If not recorded, the fault acted from `fromNs` to `toNs`. */
+  /**
+   * When the first node applied the fault (`liftedNs`: lifted it). If not recorded, the fault was active from
+   * `fromNs` to `toNs`.
+   */
   appliedNs?: Nanoseconds | null;
   liftedNs?: Nanoseconds | null;
 }
 
-/** A rule that a check found broken. */
+/** A rule violation that a check found. */
 export interface FindingRow {
   rule: string;
   atNs: Nanoseconds;
-  /** The event that shows it. */
+  /** The event that reveals the violation. */
   event: EventId | null;
   text: string;
-  /** Events that contradict each other, the one that shows it last. */
+  /** The events that contradict each other. The one that reveals the violation is last. */
   events: readonly EventId[];
 }
 
-/** One to be written into a trace. */
+/** A finding that has not been written to a trace yet. */
 export type NewFinding = FindingRow;
 
-/** A moment that somebody marked, with what they noted. It stands in the trace file and travels with it. */
+/**
+ * A point in time that a user marked, with an optional note. Bookmarks are stored in the trace file, so they
+ * are shared with it.
+ */
 export interface BookmarkRow {
   /** UUIDv7. */
   id: string;
   atNs: Nanoseconds;
-  /** What was selected when it was made. */
+  /** The event that was selected when the bookmark was created. */
   event: EventId | null;
   title: string;
-  /** Plain text, lines ended by `\n`; empty where nothing was noted. */
+  /** Plain text with `\n` line endings. Empty if there is no note. */
   note: string;
-  /** The stretch of the run that was shown when it was made. */
+  /** The start of the time range that was visible when the bookmark was created. */
   fromNs: Nanoseconds | null;
   toNs: Nanoseconds | null;
-  /** ISO 8601. */
+  /** The creation time, in ISO 8601 format. */
   createdAt: string;
 }
 
-/** What may be done to the bookmarks of a trace. */
+/** An edit to the bookmarks of a trace. */
 export type BookmarkChange =
   | { kind: 'add'; bookmark: BookmarkRow }
   | { kind: 'change'; id: string; title: string; note: string }

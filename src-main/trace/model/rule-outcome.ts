@@ -1,11 +1,17 @@
-/** The outcome of a rule as people read it. Unlike the verdict in JSON, it separates a rule that held from one that was never exercised. */
+/**
+ * The outcome of a rule as shown to users. Unlike the verdict in JSON, it distinguishes a rule that held from
+ * one that was never exercised.
+ */
 import type { LiveRule } from './live-snapshot.ts';
 
 export type RuleOutcome = LiveRule['verdict'] | 'not exercised';
 
 type Standing = Pick<LiveRule, 'verdict' | 'checked'>;
 
-/** A rule is not exercised if the trace has the evidence that it needs, but the run gave it nothing to compare. */
+/**
+ * Returns a rule's outcome. A rule is "not exercised" if the trace has the evidence that it needs, but the
+ * run gave it nothing to compare.
+ */
 export function outcomeOf({ verdict, checked }: Standing): RuleOutcome {
   return verdict === 'holds' && checked === 0 ? 'not exercised' : verdict;
 }

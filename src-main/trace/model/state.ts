@@ -1,4 +1,7 @@
-/** The state of a cluster at a moment, as the reducer folds it from events. Plain JSON: keyframes store it as it is. */
+/**
+ * The state of a cluster at one point in time, as computed by the reducer. It is plain JSON, so keyframes can
+ * store it directly.
+ */
 import type { ComparedLogs } from '../../consensus/reasons.ts';
 import type {
   ChainHash,
@@ -14,12 +17,12 @@ import type { FaultId, MessageId, Nanoseconds } from './events.ts';
 
 export type NodeStatus = 'absent' | 'starting' | 'running' | 'paused' | 'killed' | 'stopped' | 'failed';
 
-/** Entries `first..last` that share a term. */
+/** A range of entries, `first..last`, that have the same term. */
 export interface LogRun {
   first: LogIndex;
   last: LogIndex;
   term: Term;
-  /** In which they were accepted last, where the protocol tells the two apart. */
+  /** The ballot in which the entries were last accepted. Paxos only. */
   ballot?: Term;
 }
 
@@ -27,22 +30,25 @@ export interface FollowerProgress {
   match: LogIndex;
   next: LogIndex;
   state: ProgressState;
-  /** Messages with entries under way. */
+  /** The number of in-flight messages that carry entries. */
   inFlight: number;
-  /** The snapshot that is being sent to it; null while none is. */
+  /** The snapshot that is being sent to the follower, if any. */
   sending: { index: LogIndex; sinceNs: Nanoseconds } | null;
 }
 
-/** The configuration that a node goes by. */
+/** The configuration that a node currently uses. */
 export interface ConfigurationInForce {
   configuration: Configuration;
-  /** The entry that brought it, 0 for the first; null after a restart, which does not say. */
+  /**
+   * The index of the configuration entry, or 0 for the initial configuration. Null after a restart, when it
+   * is unknown.
+   */
   index: LogIndex | null;
-  /** As far as this node knows; null where it did not say. */
+  /** Whether this node knows the configuration to be committed. Null if not recorded. */
   committed: boolean | null;
 }
 
-/** A snapshot that is coming in from the leader. */
+/** A snapshot that is being received from the leader. */
 export interface IncomingSnapshot {
   from: NodeId;
   index: LogIndex;
@@ -50,7 +56,7 @@ export interface IncomingSnapshot {
   total: number;
 }
 
-/** A message that a door keeps until somebody releases it. */
+/** A message that the inbound fault filter holds until it is released. */
 export interface HeldMessage {
   id: MessageId;
   from: NodeId;
@@ -59,16 +65,16 @@ export interface HeldMessage {
   sinceNs: Nanoseconds;
 }
 
-/** The newest ballot of a node's own, where nobody leads. */
+/** A node's latest own ballot in basic Paxos. */
 export interface NodeBallot {
   ballot: Term;
   slot: LogIndex;
-  /** How far it has come. */
+  /** The ballot's current stage. */
   stage: 'begun' | 'proposed' | 'chosen' | 'outbid' | 'ended';
   begunNs: Nanoseconds;
-  /** When it came so far. */
+  /** When the ballot reached this stage. */
   atNs: Nanoseconds;
-  /** The ballot that outbid it, and how long its proposer then waits. */
+  /** The ballot that preempted this one. `pauseMs` is the proposer's backoff. */
   by?: Term;
   pauseMs?: number;
 }
@@ -76,7 +82,7 @@ export interface NodeBallot {
 export interface NodeState {
   id: NodeId;
   status: NodeStatus;
-  /** When `status` was entered. */
+  /** When the node entered its current status. */
   statusSinceNs: Nanoseconds;
   pid: number | null;
   port: number | null;
@@ -87,64 +93,67 @@ export interface NodeState {
   votedFor: NodeId | null;
   leader: NodeId | null;
   commit: LogIndex;
-  /** Show what `appliedOf` gives. */
+  /** The applied index. For display use `appliedOf`, because some traces do not record it. */
   applied: LogIndex;
   lastIndex: LogIndex;
-  /** Chain hash at the last append, 0 where unknown. */
+  /** The chain hash after the last append, or 0 if unknown. */
   lastHash: ChainHash;
-  /** Last index known to be durable. */
+  /** The last index known to be on disk. */
   durableIndex: LogIndex;
-  /** What it holds as entries; those up to `compacted` are gone. */
+  /** The entries in the log, excluding those up to `compacted`. */
   log: LogRun[];
-  /** Entries up to here are in the log no more, a snapshot holds what they led to; 0 while the log is whole. */
+  /** The last index that a snapshot has replaced, or 0 if nothing has been compacted. */
   compacted: LogIndex;
-  /** Its newest snapshot, its own or the leader's. */
+  /** The node's latest snapshot, whether it saved it or received it from the leader. */
   snapshot: { index: LogIndex; term: Term } | null;
   incoming: IncomingSnapshot | null;
-  /** null while it has not said which. */
+  /** Null until the node reports a configuration. */
   configuration: ConfigurationInForce | null;
-  /** The id that its disk carries. */
+  /** The id stored on the node's disk. */
   storageId: StorageId | null;
-  /** A leader's lease, held since; `forMs` is how long it lasted unless renewed, when it was gained. */
+  /** The leader's lease. `forMs` is its initial duration, without renewals. */
   lease: { sinceNs: Nanoseconds; forMs: number } | null;
-  /** A leader hands over; `asked`: it has told the other to time out. */
+  /** The leadership transfer in progress. `asked` is true once the leader has sent TimeoutNow. */
   transfer: { to: NodeId; sinceNs: Nanoseconds; asked: boolean } | null;
-  /** Votes for this candidate in its term, or for this pre-candidate in the one that it would enter; itself included. */
+  /** The votes for this candidate, or the pre-votes for this pre-candidate, including its own. */
   votes: NodeId[];
-  /** A leader's view of the others. */
+  /** The leader's view of each follower. */
   progress: Record<NodeId, FollowerProgress>;
-  /** Nodes to which it has a connection. */
+  /** The peers that this node is connected to. */
   connectedTo: NodeId[];
   electionDeadlineNs: Nanoseconds | null;
-  /** How long the last write to its disk took. */
+  /** The duration of the node's last disk write. */
   lastSyncNs: Nanoseconds | null;
-  /** Kept in its doors, oldest first, but for those that are only counted. */
+  /** The oldest messages held for this node, oldest first. The rest are counted in `heldBehind`. */
   held: HeldMessage[];
-  /** How many more its doors keep behind those, by sender. */
+  /** The number of further held messages, by sender. */
   heldBehind: Record<NodeId, number>;
-  /** Why it failed or was refused last, in words. */
+  /** The reason for the node's last failure or rejection. */
   error: string | null;
-  /** Set while `error` is about a vote that this node refused because the candidate's log was behind. */
+  /** Set while `error` is about a vote that this node denied because the candidate's log was behind. */
   refusedLogs?: ComparedLogs;
-  /** The recording comes from elsewhere and does not tell what was applied; absent: it does. */
+  /** Set if the trace is external and does not record the applied index. */
   appliedUntold?: true;
-  /** Nor how its log grows and what of it is committed: those fields say nothing, show what `toldIndex` gives. */
+  /**
+   * Set if the trace does not record appends and commits. The log indexes are then meaningless, so use
+   * `toldIndex` to display them.
+   */
   logUntold?: true;
-  /** Absent before its first one, and where a leader proposes for all. */
+  /** The node's latest ballot. Present only in basic Paxos, once the node has proposed. */
   ownBallot?: NodeBallot;
 }
 
-/** `term 3`. An entry of a recording from elsewhere may be of a term that it does not tell, for which 0 stands. */
+/** Formats a term as `term 3`. In an external trace, 0 means that an entry's term is unknown. */
 export function termText(term: Term): string {
   return term === 0 ? 'an unknown term' : `term ${term}`;
 }
 
-/** The last entry that its state machine has applied; null where the recording does not tell. */
+/** Returns the node's applied index, or null if the trace does not record it. */
 export function appliedOf({ applied, appliedUntold, logUntold }: NodeState): LogIndex | null {
   return appliedUntold === true || logUntold === true ? null : applied;
 }
 
-/** A place in the node's log; null where the recording does not tell. */
+/** Returns one of the node's log indexes, or null if the trace does not record it. */
 export function toldIndex(
   node: Pick<NodeState, 'lastIndex' | 'commit' | 'durableIndex' | 'logUntold'>,
   name: 'lastIndex' | 'commit' | 'durableIndex',
@@ -167,8 +176,11 @@ export interface ClusterState {
   operations: { invoked: number; acknowledged: number; failed: number; unknown: number };
   /** How many of the acknowledged operations were marked `isRead`; absent while there is none. */
   acknowledgedReads?: number;
-  /** How many clients the workload has now. */
+  /** The current number of workload clients. */
   clients: number;
-  /** Operations that are due a second; absent where clients call without a pause, and in keyframes of earlier versions. */
+  /**
+   * The target rate in operations per second. Absent for a closed-loop workload, and in keyframes from
+   * earlier versions.
+   */
   perSecond?: number;
 }

@@ -1,16 +1,21 @@
-/** What became of one log entry, and of one client operation: the answers of the queries that follow them through the cluster. */
+/** The results of the queries that follow one log entry or one client operation through the cluster. */
 import type { LogIndex, NodeId, OperationId, Term } from '../../consensus/replica.ts';
 import type { EventId, MessageId, Nanoseconds, SourceId } from './events.ts';
 import type { MessageRow, OperationRow } from './rows.ts';
 
 /**
- * An entry is created by the leader that took it, appended by a follower, found on the disk by a node that started, durable,
- * acknowledged to the leader, committed and applied as far as this node knows, restored with a snapshot that holds its effect; truncated
- * because a leader's log differs, compacted into a snapshot, lost with a process that died before it was durable.
- * A value of Paxos is created by who proposes it first, adopted by who proposes it anew in a later ballot, appended by who accepts it, taught to
- * who learns from another node that it was chosen.
- * An operation is invoked by its client, requested of a node, read (a stage of a read without an entry), answered by a node,
- * completed at its client.
+ * A stage in the life of an entry, a Paxos value or an operation.
+ *
+ * An entry is `created` by the leader, `appended` by a follower, or `found` on disk at startup. It becomes
+ * `durable`, is `acknowledged` to the leader, and is `committed` and `applied` on each node, or `restored` as
+ * part of a snapshot. It can be `truncated` after a conflict, `compacted` into a snapshot, or `lost` in a
+ * crash before it is durable.
+ *
+ * A Paxos value is `created` by its first proposer, `adopted` by a proposer in a later ballot, `appended` by
+ * an acceptor, and `taught` to a node that learns from a peer that it was chosen.
+ *
+ * An operation is `invoked` by its client, `requested` at a node, `read` (if it bypasses the log), `answered`
+ * by a node, and `completed` at its client.
  */
 export type StoryStage =
   | 'created'
@@ -38,21 +43,26 @@ export interface StoryMoment {
   stage: StoryStage;
   atNs: Nanoseconds;
   event: EventId;
-  /** The message by which it came about, or that says it to others; of the latter it is the event itself. */
+  /**
+   * The message that caused this stage or that announces it to other nodes. In the second case, its id equals
+   * `event`.
+   */
   message: MessageId | null;
-  /** How an answer or the completion ended: `ok`, `refused`, `unknown`…; null for anything else. */
+  /** The outcome of a reply or completion, such as `ok`, `refused` or `unknown`. Null for other stages. */
   outcome: string | null;
-  /** The ballot in which it was proposed, accepted or taught, where the protocol tells ballots from terms. */
+  /** The ballot in which the value was proposed, accepted or learned. Paxos only. */
   ballot?: Term;
-  /** It was applied and changed nothing: its client's session had applied the same operation before. */
+  /**
+   * Set if applying the entry had no effect, because the client's session had already applied the operation.
+   */
   isRepeated?: true;
-  /** One sentence for a person. */
+  /** A one-sentence description of this stage. */
   text: string;
 }
 
-/** A step that was never taken, and why as far as the trace tells. */
+/** A step that never happened, with the reason if the trace shows one. */
 export interface MissingStep {
-  /** null: by nobody. */
+  /** The node that did not take the step, or null if no node took it. */
   node: NodeId | null;
   text: string;
 }
@@ -60,25 +70,28 @@ export interface MissingStep {
 export interface EntryStory {
   index: LogIndex;
   term: Term;
-  /** Terms of other entries that stood at this index on some node at some time. */
+  /** The terms of other entries that any node ever held at this index. */
   otherTerms: Term[];
-  /** What it says, where known (`put lamp on`). */
+  /** The entry's command, such as `put lamp on`, or null if unknown. */
   command: string | null;
   operation: OperationId | null;
-  /** In order of time. */
+  /** The entry's stages, in time order. */
   moments: StoryMoment[];
-  /** The copies of messages that carried it, in order of sending. */
+  /** The messages that carried the entry, in the order in which they were sent. */
   messages: MessageRow[];
-  /** Messages by which followers said that they hold it. */
+  /** The replies in which followers acknowledged the entry. */
   replies: MessageRow[];
   missing: MissingStep[];
 }
 
 export interface OperationStory {
   operation: OperationRow & { expected: string | null; attempts: number | null };
-  /** In order of time; those of its entries stand with these. */
+  /** The operation's stages, in time order. The stages of its entries are in `entries`. */
   moments: StoryMoment[];
-  /** The entries it was appended as: none for most reads, several where a retry met another leader. */
+  /**
+   * The log entries for this operation: none for most reads, and several if a retry reached a different
+   * leader.
+   */
   entries: EntryStory[];
   missing: MissingStep[];
 }

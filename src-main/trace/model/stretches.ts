@@ -1,4 +1,4 @@
-/** Stretches of time, half-open, in order and apart from each other. Pure. */
+/** Operations on sorted lists of disjoint, half-open time ranges. Pure. */
 import type { Nanoseconds } from './events.ts';
 
 export interface Stretch {
@@ -6,7 +6,7 @@ export interface Stretch {
   readonly toNs: Nanoseconds;
 }
 
-/** With one more, joined with those that it touches. */
+/** Returns the list with one more range, merged with any ranges that it touches. */
 export function withStretch(stretches: readonly Stretch[], added: Stretch): Stretch[] {
   const touches = ({ fromNs, toNs }: Stretch): boolean => fromNs <= added.toNs && toNs >= added.fromNs;
   const joined = stretches
@@ -19,7 +19,7 @@ export function withStretch(stretches: readonly Stretch[], added: Stretch): Stre
   return [...apart, joined].sort((one, other) => one.fromNs - other.fromNs);
 }
 
-/** What of a stretch lies in none of these. */
+/** Returns the parts of a range that none of the listed ranges cover. */
 export function between(stretches: readonly Stretch[], { fromNs, toNs }: Stretch): Stretch[] {
   const rest: Stretch[] = [];
   let atNs = fromNs;
@@ -32,7 +32,7 @@ export function between(stretches: readonly Stretch[], { fromNs, toNs }: Stretch
   return rest;
 }
 
-/** How long they last together. */
+/** Returns the total duration of the ranges. */
 export function lengthNs(stretches: readonly Stretch[]): Nanoseconds {
   return stretches.reduce((all, { fromNs, toNs }) => all + toNs - fromNs, 0);
 }

@@ -1,10 +1,13 @@
-/** Text from outside, decoded as its bytes say: UTF-8 or UTF-16, with or without a byte-order mark. */
+/** The encodings that are detected in input files: UTF-8 or UTF-16, with or without a byte order mark. */
 
 export type TextEncoding = 'utf-8' | 'utf-16le' | 'utf-16be';
 
-/** Bytes that cannot be read as text. The message goes on from the name of the file: "is not UTF-8: …". */
+/**
+ * Thrown when bytes cannot be decoded as text. The message is meant to follow the file name: "is not valid
+ * UTF-8: …".
+ */
 export class NotText extends Error {
-  /** From 1; undefined where no line is to blame. */
+  /** The 1-based line number, or undefined if the error is not on a specific line. */
   readonly line: number | undefined;
 
   constructor(message: string, line?: number) {
@@ -13,7 +16,7 @@ export class NotText extends Error {
   }
 }
 
-/** Files that people take for text, by their first bytes. */
+/** The signatures of files that users often mistake for readable text, each with its error message. */
 const OTHER_FILES = [
   ['SQLite format 3\0', 'is a trace or another SQLite file, not text: open it, it need not be imported'],
   ['PK\u0003\u0004', 'is a ZIP archive or a workbook, not text: unpack it, or save it as text'],
@@ -28,7 +31,11 @@ const MARKS = [
   ['\u00fe\u00ff', 'utf-16be'],
 ] as const;
 
-/** The encoding of a file that begins with these bytes, and the length of its mark. @throws NotText for a file that is known to be no text */
+/**
+ * Detects a file's encoding and the length of its byte order mark from its first bytes.
+ *
+ * @throws NotText if the bytes belong to a known unsupported format.
+ */
 export function encodingOf(first: Uint8Array): {
   readonly encoding: TextEncoding;
   readonly markBytes: number;
@@ -36,22 +43,31 @@ export function encodingOf(first: Uint8Array): {
   for (const [signature, what] of OTHER_FILES) if (startsWith(first, signature)) throw new NotText(what);
   for (const [mark, encoding] of MARKS)
     if (startsWith(first, mark)) return { encoding, markBytes: mark.length };
-  // Every format begins with a character of ASCII, so a single zero among the first two bytes is its other half.
+  // Every supported format starts with an ASCII character, so a single zero in the first two bytes indicates
+  // UTF-16.
   const [one, other] = first;
   if (one === 0 && other !== 0 && other !== undefined) return { encoding: 'utf-16be', markBytes: 0 };
   if (other === 0 && one !== 0) return { encoding: 'utf-16le', markBytes: 0 };
   return { encoding: 'utf-8', markBytes: 0 };
 }
 
-/** A whole file. @throws NotText that names the line and the remedy */
+/**
+ * Decodes a whole file.
+ *
+ * @throws NotText with the line number and a suggested fix.
+ */
 export function textOf(bytes: Uint8Array): string {
   const { encoding, markBytes } = encodingOf(bytes);
   const text = decodeText(bytes.subarray(markBytes), encoding);
-  // Lines of old Macs, which YAML would take for one.
+  // Convert classic Mac line endings, because YAML would read the whole file as one line.
   return text.includes('\n') ? text : text.replaceAll('\r', '\n');
 }
 
-/** Whole lines without a mark, of which the first has this number. @throws NotText that names the line and the remedy */
+/**
+ * Decodes complete lines that have no byte order mark. `firstLine` is the number of the first one.
+ *
+ * @throws NotText with the line number and a suggested fix.
+ */
 export function decodeText(bytes: Uint8Array, encoding: TextEncoding, firstLine = 1): string {
   let text: string;
   try {
@@ -68,7 +84,10 @@ const LINE_FEED = 0x0a;
 const QUOTED_BEFORE = 30;
 const QUOTED_MAX = 80;
 
-/** No byte of a longer character of UTF-8 is a line feed, so that each line can be looked at by itself. */
+/**
+ * Builds the error for the first invalid line. A multi-byte UTF-8 character never contains a line feed byte,
+ * so each line can be decoded separately.
+ */
 function notUtf8(bytes: Uint8Array, firstLine: number): NotText {
   const decoder = new TextDecoder('utf-8', { fatal: true });
   let from = 0;
@@ -88,7 +107,7 @@ function notUtf8(bytes: Uint8Array, firstLine: number): NotText {
   }
 }
 
-/** The part of a line at which it ceases to be UTF-8. */
+/** Returns the part of a line around its first invalid UTF-8 byte. */
 function excerpt(line: Uint8Array): string {
   const readable = new TextDecoder().decode(line).split('\ufffd', 1)[0] ?? '';
   const from = Math.max(0, new TextEncoder().encode(readable).length - QUOTED_BEFORE);
@@ -108,7 +127,7 @@ function lineAt(text: string, at: number, firstLine: number): number {
   return firstLine + text.slice(0, Math.max(0, at)).split('\n').length - 1;
 }
 
-/** @param signature a byte a character */
+/** @param signature The expected bytes, one per character. */
 function startsWith(bytes: Uint8Array, signature: string): boolean {
   return [...signature].every((character, at) => bytes[at] === character.charCodeAt(0));
 }

@@ -1,45 +1,46 @@
-/** What a drawing over time is made of: stretches, marks, and counts a bucket. */
+/** The data that timelines and charts draw: time ranges, marks and counts per bucket. */
 import type { NodeId, Role, Term } from '../../consensus/replica.ts';
 import type { EventId, Nanoseconds } from './events.ts';
 import type { NodeStatus } from './state.ts';
 
-/** A stretch of a node's life with one status, role and term. */
+/** A period in which a node's status, role and term did not change. */
 export interface LaneSegment {
   node: NodeId;
   fromNs: Nanoseconds;
-  /** null: goes on at the end of the recording. */
+  /** Null if the segment is still open at the end of the trace. */
   toNs: Nanoseconds | null;
   status: NodeStatus;
   role: Role;
   term: Term;
 }
 
-/** A stretch in which a leader held its lease. */
+/** A period in which a leader held its lease. */
 export interface LeaseStretch {
   node: NodeId;
   fromNs: Nanoseconds;
-  /** null: holds at the end of the recording. */
+  /** Null if the lease is still held at the end of the trace. */
   toNs: Nanoseconds | null;
 }
 
-/** Kinds of messages as a drawing tells them apart, the most telling first; `entries` includes snapshots and reads. */
+/** The classes of messages in a drawing, most important first. `entries` includes snapshots and reads. */
 export type MessageClass = 'elections' | 'entries' | 'heartbeats';
 
-/** Messages of one class on one directed link, bucket by bucket. */
+/** Message counts per bucket, for one message class on one directed link. */
 export interface HazeLink {
   from: NodeId;
   to: NodeId;
   class: MessageClass;
   /**
-   * How many were sent in each bucket from the first on; a negative number stands for so many buckets without any. Estimated from a part of the
-   * messages where buckets are finer than what the recorder counted and there are very many.
+   * The number of messages sent in each bucket. A negative number -N encodes N empty buckets. The counts are
+   * estimated from a sample if there are very many messages and the buckets are finer than the recorder's
+   * time slots.
    */
   counts: number[];
-  /** Positions of the buckets of which some were never delivered, rising. */
+  /** The indexes of the buckets that contain undelivered messages, in ascending order. */
   lost: number[];
 }
 
-/** Client operations of a stretch of time. */
+/** Statistics of the client operations in a time range. */
 export interface OperationBucket {
   fromNs: Nanoseconds;
   toNs: Nanoseconds;
@@ -47,7 +48,7 @@ export interface OperationBucket {
   acknowledged: number;
   failed: number;
   unknown: number;
-  /** Latency of the operations acknowledged in the bucket; null without any. */
+  /** The median latency of the operations acknowledged in the bucket, or null if there were none. */
   p50Ms: number | null;
   p99Ms: number | null;
   maxMs: number | null;
@@ -60,7 +61,7 @@ export interface DensityBucket {
   operations: number;
 }
 
-/** A moment on a node's lane that is neither a role nor a message. */
+/** The kinds of marks on a node's timeline lane, other than roles and messages. */
 export type LaneMarkKind =
   | 'configuration-adopted'
   | 'configuration-committed'
@@ -75,11 +76,11 @@ export type LaneMarkKind =
 export interface LaneMark {
   node: NodeId;
   kind: LaneMarkKind;
-  /** The time of the first one, where several fall together. */
+  /** The time of the first event, if the mark represents several. */
   atNs: Nanoseconds;
   id: EventId;
-  /** Its sentence. */
+  /** The description of the event. */
   text: string;
-  /** So many of this kind of this node in the bucket. */
+  /** The number of events of this kind on this node in the bucket. */
   count: number;
 }

@@ -1,6 +1,6 @@
 /**
- * The commands that readers rely on, as a trace tells them. It may be an old one, or come from elsewhere: what is not as it should be was no such
- * command.
+ * Parses the recorded commands that trace consumers depend on. The trace may be old or external, so a
+ * malformed command is treated as unknown.
  */
 import type { ChainHash, LogIndex, NodeId } from '../../consensus/replica.ts';
 import type { RunMoment } from './commands.ts';
@@ -13,7 +13,9 @@ export type ToldCommand =
   | {
       readonly kind: 'fork';
       readonly from: RunMoment | undefined;
-      /** What was committed at that moment; null where nothing was, or nobody says. */
+      /**
+       * The committed index and hash at the fork point. Null if nothing was committed or it was not recorded.
+       */
       readonly committed: Committed | null;
     }
   | { readonly kind: 'fork-checked'; readonly index: LogIndex; readonly same: readonly NodeId[] }
@@ -31,7 +33,10 @@ export interface Committed {
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Undefined for any other command: most are only described. */
+/**
+ * Parses a recorded command. Returns undefined for malformed commands, and for the many kinds that are only
+ * displayed.
+ */
 export function toldCommand(command: object): ToldCommand | undefined {
   const fields = command as Fields;
   switch (fields['kind']) {
@@ -70,7 +75,7 @@ export function toldCommand(command: object): ToldCommand | undefined {
   }
 }
 
-/** The run that another one was forked from. */
+/** Parses the run and time that a fork started from. Returns undefined if the value is malformed. */
 export function momentIn(value: unknown): RunMoment | undefined {
   const { runId, title, atNs } = fieldsOf(value);
   return typeof runId === 'string' && typeof title === 'string' && typeof atNs === 'number'

@@ -1,4 +1,4 @@
-/** What stands in a field of an event or a message, as people read it: without braces and quotes. Pure. */
+/** Formats a field of an event or message for display, without braces or quotes. */
 export function valueInWords(value: unknown): string {
   if (value === null) return 'none';
   if (Array.isArray(value)) return value.map(valueInWords).join(', ');

@@ -1,22 +1,26 @@
-/** What clients do by themselves, in the words of scenarios, windows and traces. */
+/** The schema of the client workload, shared by scenarios, the UI and traces. */
 import { z } from 'zod';
 import { withLimits } from './limit-words.ts';
 
-// Before the first schema: zod's probe for `eval` would violate the content security policy of the window, which reads this too.
+// This must run before any schema is created. Zod's probe for `eval` would violate the content security
+// policy of the UI, which also imports this module.
 z.config({ jitless: true });
 
 export const WORKLOAD_FIELDS = {
-  /** Each has one operation under way at most. */
+  /** The number of clients. Each has at most one operation in flight. */
   clients: z.number().int().min(0).max(256),
-  /** Operations that are due a second, over all clients; absent: each client calls again when it was answered. */
+  /**
+   * The target rate across all clients. If absent, each client sends its next request as soon as it gets a
+   * reply.
+   */
   perSecond: z.number(withLimits('operations a second')).min(0.1, 'one in ten seconds at least').max(100_000),
   keys: z.number().int().min(1).max(1_000_000),
   valueBytes: z.number().int().min(1).max(65_536),
-  /** Share of reads. */
+  /** The fraction of operations that are reads. */
   readRatio: z.number().min(0).max(1),
 };
 
-/** As it is asked for, which is how it is recorded. */
+/** The schema of a workload as it is requested and recorded, without defaults. */
 export const workloadForm = z.strictObject({
   clients: WORKLOAD_FIELDS.clients,
   perSecond: WORKLOAD_FIELDS.perSecond.optional(),

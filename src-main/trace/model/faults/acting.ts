@@ -1,15 +1,15 @@
-/** What the book of faults of a cluster and that of a simulated one say of faults alike. */
+/** Helpers for active faults, shared by real and simulated clusters. */
 import type { NodeId } from '../../../consensus/replica.ts';
 import type { EventPayload, FaultId } from '../events.ts';
 import { isLinkFault, parametersOf, targetsOf, type ActingFault, type Fault } from './fault.ts';
 import { endsOf } from './links.ts';
 
-/** Faults of the node itself, not of its links. */
+/** Returns the active faults on the node itself, excluding those on its links. */
 export function faultsOn<A extends ActingFault>(acting: Iterable<A>, node: NodeId): A[] {
   return [...acting].filter(({ fault }) => !isLinkFault(fault) && fault.node === node);
 }
 
-/** Every node that a fault names: itself, or both ends of each link. */
+/** Returns the nodes that a fault refers to: its target node, or both ends of each link. */
 export function nodesNamedBy(fault: Fault): NodeId[] {
   if (!isLinkFault(fault)) return [fault.node];
   return fault.links.flatMap((link) => {
@@ -18,7 +18,7 @@ export function nodesNamedBy(fault: Fault): NodeId[] {
   });
 }
 
-/** How the beginning of a fault is recorded; `forMs`: how long it is to last, if that is said. */
+/** Builds the `fault-started` event for a fault. `forMs` is its planned duration, if it has one. */
 export function startOf(
   fault: FaultId,
   what: Fault,

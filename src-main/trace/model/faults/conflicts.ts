@@ -1,11 +1,14 @@
-/** Which faults cannot act at once. */
+/** Detects faults that cannot be active at the same time. */
 import type { ActingFault, Fault, FaultType, LinkFault, LinkName, NodeFault } from './fault.ts';
 import { isLinkFault } from './fault.ts';
 import { keepsMessages, stopsMessages } from './stopping.ts';
 
 const OF_CLOCKS: readonly FaultType[] = ['clock-drift', 'clock-strobe', 'clock-freeze'];
 
-/** A sentence that says why `fault` cannot begin while these act; undefined if it can. */
+/**
+ * Returns a sentence that explains why `fault` conflicts with an active fault, or undefined if there is no
+ * conflict.
+ */
 export function conflictOf(fault: Fault, acting: readonly ActingFault[]): string | undefined {
   for (const { id, fault: other } of acting) {
     if (isLinkFault(fault)) {
@@ -19,7 +22,7 @@ export function conflictOf(fault: Fault, acting: readonly ActingFault[]): string
   return undefined;
 }
 
-/** Whether something lets nothing pass already where `fault` would do the same. */
+/** True if `fault` would block messages that an active fault of another type already blocks. */
 export function isStoppedAlready(fault: Fault, acting: readonly ActingFault[]): boolean {
   if (!isLinkFault(fault) || !stops(fault)) return false;
   return acting.some(
@@ -32,7 +35,7 @@ export function isStoppedAlready(fault: Fault, acting: readonly ActingFault[]): 
   );
 }
 
-/** The `links` on which nothing keeps messages yet, so that something may. */
+/** Returns the `links` on which no active fault is holding back messages. */
 export function linksNotKept(links: readonly LinkName[], acting: readonly ActingFault[]): LinkName[] {
   const kept = new Set(
     acting.flatMap(({ fault }) => (isLinkFault(fault) && keepsMessages(fault.type) ? fault.links : [])),
@@ -49,7 +52,10 @@ function contradict(one: LinkFault, other: LinkFault): boolean {
   return keepsMessages(one.type) && keepsMessages(other.type);
 }
 
-/** A node may be told to die at several points, and be killed before it comes to any. */
+/**
+ * True if two faults on the same node conflict. Kills at different failpoints do not, and neither does an
+ * immediate kill.
+ */
 function contradictOnNode(one: NodeFault, other: NodeFault): boolean {
   if (one.type === 'kill' && other.type === 'kill') return one.point === other.point;
   return one.type === other.type || (OF_CLOCKS.includes(one.type) && OF_CLOCKS.includes(other.type));

@@ -1,8 +1,9 @@
-/** Where in its work a node can be made to die (`failpoint`). */
+/** The failpoints at which a node can be made to crash. */
 
 /**
- * In the order in which a write travels, each with what is durable there and what others have seen: that is what tells the points
- * apart. *Before* and *in* a write: nothing of it is durable; *after*: all of it is, and not even the node's own replica knows.
+ * Describes each failpoint by what is durable at that point and what other nodes have seen, in the order in
+ * which a write passes them. *Before* and *in* a write, none of it is durable. *After* a write, all of it is,
+ * but the replica has not been notified.
  */
 export const DEATH_POINT_NOTES = {
   receive: 'A message was delivered, nothing came of it; its sender only knows that it left.',

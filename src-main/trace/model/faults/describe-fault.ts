@@ -1,8 +1,8 @@
-/** Faults in words. */
+/** Describes faults for users. */
 import type { Distribution, Fault } from './fault.ts';
 import { isLinkFault } from './fault.ts';
 
-/** `loss of 10 % on n1>n2`: without capital and full stop. */
+/** Describes a fault as a lower-case phrase without a full stop: `loss of 10% on n1>n2`. */
 export function describeFault(fault: Fault): string {
   if (!isLinkFault(fault)) return phrase`${nodeWords(fault)} on ${fault.node}`;
   const { links } = fault;
@@ -15,8 +15,9 @@ export function describeFault(fault: Fault): string {
 }
 
 /**
- * The same of what a trace holds; undefined where this version has no words for it: faults of foreign or later traces. Whoever only reads traces
- * goes without the schema of faults, which takes longer to load than all the rest of a reader.
+ * Describes a fault read from a trace. Returns undefined if the fault is unknown or malformed, as it may be
+ * in external or newer traces. This avoids the fault schema, which takes longer to load than the rest of a
+ * reader.
  */
 export function describeRecorded(fault: unknown): string | undefined {
   try {
@@ -27,7 +28,7 @@ export function describeRecorded(fault: unknown): string | undefined {
   }
 }
 
-/** `20 ms, give or take 5 ms`. */
+/** Describes a delay distribution: `20 ms ± 5 ms`. */
 export function describeDistribution(distribution: Distribution): string {
   switch (distribution.kind) {
     case 'fixed':
@@ -107,7 +108,7 @@ function percent(share: number): string {
   return phrase`${Number((share * 100).toPrecision(3))} %`;
 }
 
-/** A template literal that checks its values with {@link field}. */
+/** A template tag that validates its values with {@link field}. */
 function phrase(parts: TemplateStringsArray, ...values: readonly unknown[]): string {
   return String.raw({ raw: parts }, ...values.map(field));
 }

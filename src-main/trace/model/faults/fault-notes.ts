@@ -1,4 +1,7 @@
-/** What each fault does and what a protocol promises under it, in words for the manual. The window has a line of its own for each. */
+/**
+ * Describes, for the manual, what each fault does and what the protocol guarantees under it. The UI has its
+ * own shorter descriptions.
+ */
 import type { FaultType } from './fault.ts';
 
 export interface FaultNote {

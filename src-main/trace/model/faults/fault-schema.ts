@@ -1,10 +1,11 @@
-/** The form of every fault, and what makes no sense of it in words: for what comes from outside. Nodes go without it (`fault.ts`). */
+/** The schemas that validate faults in external input. Nodes do not load this module; they use `fault.ts`. */
 import { z } from 'zod';
 import { withLimits } from '../limit-words.ts';
 import { DEATH_POINTS } from './death-points.ts';
 import { REGIONS } from './regions.ts';
 
-// Before the first schema: zod's probe for `eval` would violate the content security policy of the window, which reads this too.
+// This must run before any schema is created. Zod's probe for `eval` would violate the content security
+// policy of the UI, which also imports this module.
 z.config({ jitless: true });
 
 const HOUR_MS = 3_600_000;
@@ -28,7 +29,7 @@ const share = (what: string) =>
 
 const region = z.enum(REGIONS, `a region is one of ${REGIONS.join(', ')}`);
 
-/** How long something takes. Nothing takes less than no time: what a distribution says below 0 counts as 0. */
+/** The schema of a delay distribution. Negative samples are treated as 0. */
 export const distributionSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('fixed'), ms: milliseconds('a delay') }),
   z
@@ -43,13 +44,13 @@ export const distributionSchema = z.discriminatedUnion('kind', [
     meanMs: milliseconds('the mean'),
     deviationMs: milliseconds('the standard deviation'),
   }),
-  /** `minMs / U^(1/shape)`, heavy-tailed; cut off at 100 times `minMs`. */
+  /** A heavy-tailed distribution, `minMs / U^(1/shape)`, capped at 100 times `minMs`. */
   z.strictObject({
     kind: z.literal('pareto'),
     minMs: positiveMs('the shortest delay'),
     shape: z.number().gt(1, 'a shape of 1 or less has no mean').max(100),
   }),
-  /** One way between two regions as measured; see `regions.ts`. */
+  /** The measured one-way latency between two regions. See `regions.ts`. */
   z
     .strictObject({ kind: z.literal('wan'), from: region, to: region })
     .refine(({ from, to }) => from !== to, 'the way leads from one region to another'),
@@ -70,17 +71,17 @@ const links = {
     .max(72)
     .refine((names) => new Set(names).size === names.length, 'each link once'),
 };
-/** Types of messages that are meant; absent: all. */
+/** The message types that a fault applies to. Defaults to all types. */
 const messages = { messages: z.array(z.string().min(1).max(32)).min(1).max(32).optional() };
 
-/** What a door in the receiver does with messages that have arrived. */
+/** Faults that the receiver's inbound fault filter (its "door") applies to arriving messages. */
 const doorFaults = [
-  /** Nothing passes. `shape` says how it was meant, for people. */
+  /** Blocks all messages. `shape` is only a label for display. */
   z.strictObject({ type: z.literal('partition'), ...links, shape: z.string().max(80).optional() }),
   z.strictObject({ type: z.literal('delay'), ...links, ...messages, delay: distributionSchema }),
   z.strictObject({ type: z.literal('loss'), ...links, ...messages, share: share('the share lost') }),
   z.strictObject({ type: z.literal('duplicate'), ...links, ...messages, share: share('the share doubled') }),
-  /** Such a message waits, and those behind it pass. */
+  /** Delays some messages so that later ones overtake them. */
   z.strictObject({
     type: z.literal('reorder'),
     ...links,
@@ -88,15 +89,15 @@ const doorFaults = [
     share: share('the share overtaken'),
     byMs: positiveMs('how long it waits'),
   }),
-  /** The link carries no more than this; what is too much queues, in order. */
+  /** Limits the link's bandwidth. Excess messages are queued in order. */
   z.strictObject({
     type: z.literal('rate'),
     ...links,
     bytesPerSecond: z.int(withLimits('bytes a second')).min(100, 'at least 100 bytes a second').max(1e9),
   }),
-  /** Nothing passes until it ends; then everything that came, in order. */
+  /** Queues all messages until the fault ends, then delivers them in order. */
   z.strictObject({ type: z.literal('clog'), ...links, ...messages }),
-  /** Such a message comes again, that much later. */
+  /** Delivers some messages a second time, `afterMs` later. */
   z.strictObject({
     type: z.literal('replay'),
     ...links,
@@ -104,30 +105,33 @@ const doorFaults = [
     share: share('the share replayed'),
     afterMs: positiveMs('how much later it comes again'),
   }),
-  /** Waits until somebody releases it, drops it or doubles it; when the fault ends, everything that is still held passes. */
+  /**
+   * Holds messages until they are delivered, dropped or duplicated on request. Any that remain are delivered
+   * when the fault ends.
+   */
   z.strictObject({ type: z.literal('hold'), ...links, ...messages }),
 ] as const;
 
-/** What happens to the connections and their bytes. */
+/** Faults that affect connections and their byte streams. */
 const transportFaults = [
-  /** A bit of a frame is flipped on the way; the receiver must refuse it, which ends the connection. */
+  /** Flips a bit in some frames. The receiver must reject such a frame, which closes the connection. */
   z.strictObject({ type: z.literal('corrupt'), ...links, share: share('the share of frames') }),
-  /** The connection is reset, again and again. */
+  /** Resets the connection repeatedly. */
   z.strictObject({
     type: z.literal('reset'),
     ...links,
     everyMs: milliseconds('the time between resets').min(1, 'the time between resets is at least 1 ms'),
   }),
-  /** The receiver has silently forgotten the connection: it reads nothing, and the sender does not learn of it. */
+  /** The receiver silently drops the connection: it reads nothing, and the sender is not notified. */
   z.strictObject({ type: z.literal('half-open'), ...links }),
-  /** Bytes come in slices with gaps between them. */
+  /** Delivers data in small slices with gaps between them. */
   z.strictObject({
     type: z.literal('slice'),
     ...links,
     bytes: z.int().min(1, 'a slice has a byte at least').max(65_536),
     gapMs: milliseconds('the gap'),
   }),
-  /** A connection that the other end has closed is noticed that much later. */
+  /** Delays noticing that the peer has closed the connection. */
   z.strictObject({ type: z.literal('slow-close'), ...links, ms: positiveMs('the time') }),
 ] as const;
 
@@ -135,11 +139,11 @@ const node = { node: nodeId };
 const nth = { nth: z.int().min(1, 'the first time is 1').max(1_000_000).optional() };
 
 const processFaults = [
-  /** SIGKILL: now, or the `nth` time from now that it comes to `point`. */
+  /** Sends SIGKILL immediately, or the `nth` time from now that the node reaches `point`. */
   z.strictObject({ type: z.literal('kill'), ...node, point: z.enum(DEATH_POINTS).optional(), ...nth }),
   z.strictObject({ type: z.literal('stop'), ...node }),
   z.strictObject({ type: z.literal('pause'), ...node }),
-  /** Every `everyMs` its thread is busy with nothing for `busyMs`. */
+  /** Blocks the node's thread for `busyMs` every `everyMs`. */
   z
     .strictObject({
       type: z.literal('cpu-stall'),
@@ -148,24 +152,27 @@ const processFaults = [
       everyMs: positiveMs('the time between stalls'),
     })
     .refine(({ busyMs, everyMs }) => busyMs < everyMs, 'a stall is shorter than the time between two'),
-  /** The state machine takes in nothing new. */
+  /** The state machine stops applying entries. */
   z.strictObject({ type: z.literal('slow-apply'), ...node }),
 ] as const;
 
-/** Faults of the node's own clock. When one ends, the clock runs at its right rate from where it stands. */
+/**
+ * Faults that affect a node's clock. When one ends, the clock continues from its current value at the normal
+ * rate.
+ */
 const clockFaults = [
   z.strictObject({
     type: z.literal('clock-step'),
     ...node,
     byMs: z.number(withLimits('the step is a number of milliseconds')).min(-HOUR_MS).max(HOUR_MS),
   }),
-  /** Times real time. */
+  /** The clock runs at `rate` times real time. */
   z.strictObject({
     type: z.literal('clock-drift'),
     ...node,
     rate: z.number().gt(0, 'a rate of 0 is clock-freeze').max(100),
   }),
-  /** To and fro by this much. */
+  /** The clock jumps back and forth by `byMs`. */
   z.strictObject({
     type: z.literal('clock-strobe'),
     ...node,
@@ -177,33 +184,36 @@ const clockFaults = [
 
 const diskFaults = [
   z.strictObject({ type: z.literal('slow-disk'), ...node, write: distributionSchema }),
-  /** The `nth` sync from now fails, and the process with it. */
+  /** The `nth` fsync from now fails, and the process exits. */
   z.strictObject({ type: z.literal('failing-sync'), ...node, ...nth }),
-  /** No more than this can be written. */
+  /** Only `bytesLeft` more bytes can be written. */
   z.strictObject({
     type: z.literal('full-disk'),
     ...node,
     bytesLeft: z.int().min(0, 'there are no fewer than 0 bytes').max(1e9),
   }),
-  /** Reports as synced what is not: a later loss of power takes it away. */
+  /** The disk reports unsynced data as synced, so a later power loss destroys it. */
   z.strictObject({ type: z.literal('lying-disk'), ...node }),
-  /** It dies right after a commit and before anything leaves; of what was not synced, `kept` (a share of the bytes) stays. */
+  /**
+   * The node dies right after a disk commit, before it sends anything. The fraction `kept` of its unsynced
+   * bytes survives.
+   */
   z.strictObject({
     type: z.literal('power-loss'),
     ...node,
     kept: z.number().min(0).max(1).optional(),
     ...nth,
   }),
-  /** Killed; while it is down one bit of its log is flipped. */
+  /** Kills the node and flips one bit in its log. */
   z.strictObject({
     type: z.literal('bit-rot'),
     ...node,
     file: z.enum(['log', 'wal', 'state', 'snapshot']).optional(),
     seed: z.int().min(0).max(0xffffffff).optional(),
   }),
-  /** Killed; it comes back on the copy of its disk that was made last (`copy-disk`). */
+  /** Kills the node and restores the latest copy of its disk (see `copy-disk`). */
   z.strictObject({ type: z.literal('stale-disk'), ...node }),
-  /** Killed; its disk is empty when it comes back. */
+  /** Kills the node and erases its disk. */
   z.strictObject({ type: z.literal('wiped-disk'), ...node }),
 ] as const;
 

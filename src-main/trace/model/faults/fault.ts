@@ -1,6 +1,6 @@
 /**
- * Everything that can be done to a run to break it, as data: what acts, on which links or node, and with which parameters. The same fault
- * acts on real processes and in the simulation, stands in scenarios and commands, and is recorded with its start and end.
+ * Faults as data: a type, the target links or node, and parameters. The same representation is used for real
+ * processes and the simulation, in scenarios and commands, and in the trace.
  */
 import type {
   ClockFaultType,
@@ -22,7 +22,7 @@ export type ClockFault = FaultOf<ClockFaultType>;
 export type DiskFault = FaultOf<DiskFaultType>;
 export type NodeFault = Exclude<Fault, LinkFault>;
 
-/** These take the node down; it stays so until it is restarted. */
+/** The fault types that take a node down until it is restarted. */
 export const DOWN_TYPES = [
   'kill',
   'stop',
@@ -62,7 +62,7 @@ export function isTransportFault(fault: Fault): fault is TransportFault {
   return fault.type in TRANSPORT_TYPES;
 }
 
-/** Whether it takes its node down, at once or when it comes to a point. */
+/** True if the fault takes its node down, either immediately or at a failpoint. */
 export function isDown(fault: { readonly type: string }): boolean {
   return DOWN_TYPES.some((type) => type === fault.type);
 }
@@ -71,17 +71,17 @@ export function isLinkFault(fault: Fault): fault is LinkFault {
   return 'links' in fault;
 }
 
-/** The nodes at whose end of its links it acts. */
+/** Returns the receiving nodes of the fault's links, which is where the fault is applied. */
 export function receiversOf(fault: LinkFault): string[] {
   return [...new Set(fault.links.map((link) => link.slice(link.indexOf('>') + 1)))];
 }
 
-/** Links or the node, as the trace names them. */
+/** Returns the fault's links or node, as recorded in the trace. */
 export function targetsOf(fault: Fault): readonly string[] {
   return isLinkFault(fault) ? fault.links : [fault.node];
 }
 
-/** Everything but type and targets, as the trace keeps it. */
+/** Returns all fields except the type and the targets, as recorded in the trace. */
 export function parametersOf(fault: Fault): object {
   const {
     type: _,
@@ -92,7 +92,7 @@ export function parametersOf(fault: Fault): object {
   return parameters;
 }
 
-/** A fault as a node is told of it, with the id under which it is recorded. */
+/** An active fault as it is sent to a node, with its id in the trace. */
 export interface ActingFault {
   readonly id: string;
   readonly fault: Fault;

@@ -1,4 +1,4 @@
-/** Sets of directed links, as faults name them. */
+/** Builds the sets of directed links that faults apply to. */
 import type { NodeId } from '../../../consensus/replica.ts';
 import type { LinkName } from './fault.ts';
 
@@ -11,7 +11,7 @@ export function endsOf(link: LinkName): { from: NodeId; to: NodeId } {
   return { from: link.slice(0, at), to: link.slice(at + 1) };
 }
 
-/** Every link from one of `from` to one of `to`. */
+/** Returns every link from a node in `from` to a node in `to`. */
 export function linksBetween(from: readonly NodeId[], to: readonly NodeId[]): LinkName[] {
   return from.flatMap((a) => to.filter((b) => b !== a).map((b) => linkName(a, b)));
 }
@@ -20,7 +20,9 @@ export function allLinks(nodes: readonly NodeId[]): LinkName[] {
   return linksBetween(nodes, nodes);
 }
 
-/** Both directions between each two groups; nodes that are in no group are cut off from everybody. */
+/**
+ * Returns the links in both directions between every pair of groups. A node that is in no group is isolated.
+ */
 export function cutsBetweenGroups(
   groups: readonly (readonly NodeId[])[],
   nodes: readonly NodeId[],
@@ -32,7 +34,10 @@ export function cutsBetweenGroups(
   );
 }
 
-/** Two halves that hear each other only through `bridge`, which hears everybody (as in Cloudflare's outage of 2020-11-02). */
+/**
+ * Returns the links to block so that two halves can communicate only through `bridge` (as in Cloudflare's
+ * outage of 2020-11-02).
+ */
 export function cutsAroundBridge(bridge: NodeId, nodes: readonly NodeId[]): LinkName[] {
   const others = nodes.filter((node) => node !== bridge);
   const half = Math.floor(others.length / 2);
@@ -42,7 +47,10 @@ export function cutsAroundBridge(bridge: NodeId, nodes: readonly NodeId[]): Link
   ];
 }
 
-/** Every node hears a majority, and no two the same one: each its neighbours in a ring (Jepsen's majorities-ring). */
+/**
+ * Returns the links to block so that each node hears only its neighbours in a ring. Every node then sees a
+ * different majority (Jepsen's majorities-ring).
+ */
 export function cutsOfMajorityRing(nodes: readonly NodeId[]): LinkName[] {
   const size = nodes.length;
   const reach = Math.floor((Math.floor(size / 2) + 1) / 2);

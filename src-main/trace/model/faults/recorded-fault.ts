@@ -1,16 +1,19 @@
-/** From the trace back to the fault as it was injected. */
+/** Reconstructs an injected fault from its record in a trace. */
 import { faultSchema, type Fault } from './fault-schema.ts';
 
-/** The origin of a node's end that nobody asked the lab for. */
+/** The origin recorded for a node exit that the lab did not cause. */
 export const OUTSIDE = 'outside the lab';
 
-/** Undefined for what this version does not know: outside causes (`crash`), faults of foreign or later traces. */
+/**
+ * Parses a recorded fault. Returns undefined for external causes (`crash`) and for unknown faults in external
+ * or newer traces.
+ */
 export function recordedFault(
   type: string,
   targets: readonly string[],
   parameters: object,
 ): Fault | undefined {
-  // How long it was to last belongs to the command.
+  // The duration is part of the command, not of the fault.
   const { forMs: _, ...own } = parameters as { forMs?: unknown };
   const onLinks = targets[0]?.includes('>') === true;
   const target = onLinks ? { links: [...targets] } : { node: targets[0] };

@@ -1,14 +1,17 @@
-/** What of a node's state keeps a fault from beginning there. */
+/** Checks whether a node's state allows a fault to be injected. */
 import type { NodeFault } from './fault.ts';
 
 export interface NodeAsFound {
   readonly alive: boolean;
-  /** Past its start. */
+  /** True once the node has finished starting. */
   readonly ready: boolean;
   readonly paused: boolean;
 }
 
-/** A sentence that says why the fault cannot begin on its node as it is now; undefined if it can. */
+/**
+ * Returns a sentence that explains why the fault cannot be injected in the node's current state, or undefined
+ * if it can.
+ */
 export function refusalOf({ node: id, type }: NodeFault, node: NodeAsFound): string | undefined {
   if (!node.alive)
     return type === 'kill' || type === 'stop'

@@ -1,4 +1,4 @@
-/** Regions, and how long a message takes from one to another, as measured. */
+/** The cloud regions for which measured latencies are available. */
 export const REGIONS = [
   'virginia',
   'oregon',
@@ -11,7 +11,7 @@ export const REGIONS = [
 ] as const;
 export type Region = (typeof REGIONS)[number];
 
-/** One way: the shortest, the mean and the longest time. */
+/** The minimum, mean and maximum one-way latency. */
 export interface WayTimes {
   readonly minMs: number;
   readonly meanMs: number;
@@ -19,10 +19,13 @@ export interface WayTimes {
 }
 
 /**
- * Measured round trips in milliseconds: shortest, mean, longest. Between virtual machines in AWS regions us-east-1 (virginia), us-west-2
- * (oregon), eu-west-1 (ireland), eu-central-1 (frankfurt), ap-northeast-1 (tokyo), ap-southeast-1 (singapore), ap-southeast-2 (sydney)
- * and sa-east-1 (sao-paulo), with ping over VPC peering, in June 2019.
- * Source: Richard Imaoka, "Using ping to test AWS VPC network latency across different regions", 2019-06-10, the table of results.
+ * Measured round-trip times in milliseconds (minimum, mean, maximum). They were measured in June 2019 with
+ * ping over VPC peering, between virtual machines in the AWS regions us-east-1 (virginia), us-west-2
+ * (oregon), eu-west-1 (ireland), eu-central-1 (frankfurt), ap-northeast-1 (tokyo), ap-southeast-1
+ * (singapore), ap-southeast-2 (sydney) and sa-east-1 (sao-paulo).
+ *
+ * Source: Richard Imaoka, "Using ping to test AWS VPC network latency across different regions", 2019-06-10,
+ * the table of results.
  */
 const ROUND_TRIPS: Readonly<Record<string, readonly [min: number, mean: number, max: number]>> = {
   'virginia oregon': [72.062, 72.115, 72.229],
@@ -55,7 +58,11 @@ const ROUND_TRIPS: Readonly<Record<string, readonly [min: number, mean: number, 
   'sydney sao-paulo': [315.025, 315.08, 315.151],
 };
 
-/** Half of the round trip, which is the same there and back. @throws for a region and itself */
+/**
+ * Returns the one-way latency between two regions, as half of the round-trip time.
+ *
+ * @throws If both regions are the same.
+ */
 export function wayBetween(from: Region, to: Region): WayTimes {
   const trip = ROUND_TRIPS[`${from} ${to}`] ?? ROUND_TRIPS[`${to} ${from}`];
   if (trip === undefined) throw new Error(`no way from ${from} to ${to} was measured`);
