@@ -18,11 +18,14 @@ export class NotText extends Error {
 
 /** The signatures of files that users often mistake for readable text, each with its error message. */
 const OTHER_FILES = [
-  ['SQLite format 3\0', 'is a trace or another SQLite file, not text: open it, it need not be imported'],
-  ['PK\u0003\u0004', 'is a ZIP archive or a workbook, not text: unpack it, or save it as text'],
-  ['\u001f\u008b', 'is compressed with gzip: unpack it first'],
-  ['\u00ff\u00fe\0\0', 'is written in UTF-32: save it as UTF-8'],
-  ['\0\0\u00fe\u00ff', 'is written in UTF-32: save it as UTF-8'],
+  [
+    'SQLite format 3\0',
+    'is a trace or another SQLite database, not a text file: open it instead of importing it',
+  ],
+  ['PK\u0003\u0004', 'is a ZIP archive or a spreadsheet, not a text file: extract it, or save it as text'],
+  ['\u001f\u008b', 'is compressed with gzip: decompress it first'],
+  ['\u00ff\u00fe\0\0', 'is encoded in UTF-32: save it as UTF-8'],
+  ['\0\0\u00fe\u00ff', 'is encoded in UTF-32: save it as UTF-8'],
 ] as const;
 
 const MARKS = [
@@ -77,7 +80,7 @@ export function decodeText(bytes: Uint8Array, encoding: TextEncoding, firstLine 
   }
   const zeroAt = text.indexOf('\0');
   if (zeroAt < 0) return text;
-  throw new NotText('holds a zero byte, so it is no text', lineAt(text, zeroAt, firstLine));
+  throw new NotText('contains a null byte, so it is not a text file', lineAt(text, zeroAt, firstLine));
 }
 
 const LINE_FEED = 0x0a;
@@ -98,11 +101,11 @@ function notUtf8(bytes: Uint8Array, firstLine: number): NotText {
       decoder.decode(line);
     } catch {
       return new NotText(
-        `is not UTF-8 (in Windows-1252 it reads "${excerpt(line)}"): save the file as UTF-8`,
+        `is not valid UTF-8 (as Windows-1252 it reads "${excerpt(line)}"): save the file as UTF-8`,
         number,
       );
     }
-    if (end < 0) return new NotText('is not UTF-8: save the file as UTF-8');
+    if (end < 0) return new NotText('is not valid UTF-8: save the file as UTF-8');
     from = end + 1;
   }
 }
@@ -118,7 +121,7 @@ function excerpt(line: Uint8Array): string {
 function notUtf16(bytes: Uint8Array, encoding: TextEncoding, firstLine: number): NotText {
   const text = new TextDecoder(encoding, { ignoreBOM: true }).decode(bytes);
   return new NotText(
-    'holds half a character of UTF-16: copy the file again from where it came, or save it as UTF-8',
+    'contains an incomplete UTF-16 character: copy the file again from its source, or save it as UTF-8',
     lineAt(text, text.indexOf('\ufffd'), firstLine),
   );
 }

@@ -13,7 +13,10 @@ export const WORKLOAD_FIELDS = {
    * The target rate across all clients. If absent, each client sends its next request as soon as it gets a
    * reply.
    */
-  perSecond: z.number(withLimits('operations a second')).min(0.1, 'one in ten seconds at least').max(100_000),
+  perSecond: z
+    .number(withLimits('a number of operations per second'))
+    .min(0.1, 'the rate must be at least 0.1 operations per second')
+    .max(100_000),
   keys: z.number().int().min(1).max(1_000_000),
   valueBytes: z.number().int().min(1).max(65_536),
   /** The fraction of operations that are reads. */

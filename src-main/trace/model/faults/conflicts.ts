@@ -15,9 +15,9 @@ export function conflictOf(fault: Fault, acting: readonly ActingFault[]): string
       if (!isLinkFault(other) || !contradict(fault, other)) continue;
       const shared = fault.links.find((link) => other.links.includes(link));
       if (shared !== undefined && messagesMeet(fault, other))
-        return `${fault.type} on ${shared} contradicts the fault ${id}, ${other.type} on the same link: end that first.`;
+        return `Cannot inject ${fault.type} on ${shared}: it conflicts with fault ${id} (${other.type}) on the same link. Heal that fault first.`;
     } else if (!isLinkFault(other) && other.node === fault.node && contradictOnNode(fault, other))
-      return `${fault.type} on ${fault.node} contradicts the fault ${id}, ${other.type} on the same node: end that first.`;
+      return `Cannot inject ${fault.type} on ${fault.node}: it conflicts with fault ${id} (${other.type}) on the same node. Heal that fault first.`;
   }
   return undefined;
 }

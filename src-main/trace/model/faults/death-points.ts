@@ -6,55 +6,57 @@
  * but the replica has not been notified.
  */
 export const DEATH_POINT_NOTES = {
-  receive: 'A message was delivered, nothing came of it; its sender only knows that it left.',
-  'vote-before-write': 'The vote for another is decided, not durable; nobody has seen it.',
-  'vote-in-write': 'The vote stands in a transaction that is never committed: as if it had not been given.',
+  receive: 'A message was delivered but had no effect yet. The sender knows only that it was sent.',
+  'vote-before-write':
+    'The node has decided to vote for another node. The vote is not durable, and no other node has seen it.',
+  'vote-in-write': 'The vote is in a transaction that never commits, so it is as if it had never been cast.',
   'vote-after-write':
-    'The vote is durable; nobody has seen it, and this node may give none to anybody else in that term.',
-  'vote-before-reply': 'The vote is durable and on record as sent; the candidate never sees it.',
-  'vote-after-reply': 'The vote is durable and on its way: the candidate may win with it.',
+    'The vote is durable, but no other node has seen it. The node may not vote for a different candidate in that term.',
+  'vote-before-reply': 'The vote is durable and recorded as sent, but the candidate never receives it.',
+  'vote-after-reply': 'The vote is durable and in flight, so the candidate may win with it.',
   'candidacy-before-write':
-    'The new term and the vote for itself are decided, not durable; others may be asked already.',
+    'The new term and the node’s vote for itself are not durable yet. Vote requests may already have been sent.',
   'candidacy-after-write':
-    'The new term and the vote for itself are durable; it does not count its own vote yet.',
+    'The new term and the node’s vote for itself are durable, but the node has not counted that vote yet.',
   'append-before-write':
-    'Entries have come, or were proposed here; none is durable, and a leader may have sent them on.',
-  'append-in-write':
-    'The entries stand in a transaction that is never committed: all of them are gone, never some.',
-  'append-after-write': 'The entries are durable; nobody has been told, and nothing counts them.',
-  'append-before-reply': 'The entries are durable and on record as acknowledged; the leader never sees it.',
-  'append-after-reply': 'The entries are durable and the leader may count them towards a majority.',
-  'truncate-before-write': "Entries that contradict the leader's are to go; they are all still there.",
+    'Entries were received or proposed, but none is durable. A leader may already have sent them to followers.',
+  'append-in-write': 'The entries are in a transaction that never commits, so all of them are lost together.',
+  'append-after-write': 'The entries are durable, but they have not been acknowledged or counted.',
+  'append-before-reply':
+    'The entries are durable and recorded as acknowledged, but the leader never receives the acknowledgement.',
+  'append-after-reply': 'The entries are durable, and the leader may count them towards a majority.',
+  'truncate-before-write':
+    'Entries that conflict with the leader’s log are about to be removed, but are all still on disk.',
   'truncate-after-write':
-    'The contradicting entries are gone for good, those that replace them stand; nobody has been told.',
-  'replicate-before-send': 'A leader has entries on record as sent; that follower never sees them.',
+    'The conflicting entries are permanently replaced, but the new ones have not been acknowledged.',
+  'replicate-before-send': 'The leader has recorded entries as sent, but the follower never receives them.',
   'replicate-after-send':
-    "The entries are on their way to a follower, while the leader's own write may not be durable.",
+    'The entries are in flight to a follower, but the leader’s own write may not be durable yet.',
   'commit-before-apply':
-    'Entries are committed and durable; the state on disk is without them, and no client was answered.',
+    'Entries are committed and durable, but not yet applied to the state on disk. No client has received a reply.',
   'apply-in-write':
-    'Applied in memory, and clients may have been answered; the transaction of state and applied index is never committed.',
-  'apply-after-write': 'State and applied index are stored together.',
+    'Entries are applied in memory, and clients may have received replies. The transaction that stores the state and the applied index never commits.',
+  'apply-after-write': 'The state and the applied index have been stored together.',
   'answer-before-send':
-    'The operation is committed, applied and on record as answered; its client never hears of it, and asks again.',
-  'answer-after-send': 'The client has its answer.',
-  'snapshot-before-save': 'A snapshot is due; there is no image, and the log is whole.',
-  'snapshot-after-save': 'The image is durable; the log does not know of it and is whole.',
+    'The operation is committed, applied and recorded as answered, but the client never receives the reply and retries.',
+  'answer-after-send': 'The client has received its reply.',
+  'snapshot-before-save': 'A snapshot is due. No snapshot file exists yet, and the log is intact.',
+  'snapshot-after-save': 'The snapshot file is durable, but the log does not refer to it yet and is intact.',
   'compact-before-write':
-    'The image is durable; its mark, and the removal of the entries before it, are not.',
-  'compact-in-write': 'The mark stands in a transaction that is never committed: the log is whole.',
-  'compact-after-write': 'The log begins behind the snapshot.',
-  'install-before-keep': "The leader's snapshot has come whole; none of it is durable.",
+    'The snapshot file is durable, but the snapshot marker and the removal of earlier entries are not.',
+  'compact-in-write': 'The snapshot marker is in a transaction that never commits, so the log is intact.',
+  'compact-after-write': 'The log now starts after the snapshot.',
+  'install-before-keep': 'The leader’s snapshot has been fully received, but none of it is durable.',
   'install-after-keep':
-    "The leader's image is durable; the log does not rely on it, and the leader was not told.",
+    'The leader’s snapshot file is durable, but the log does not refer to it, and the leader has not been notified.',
   'install-after-write':
-    "The log has given way to the leader's snapshot; the state has not, and the leader was not told.",
+    'The leader’s snapshot has replaced the log but not the state machine, and the leader has not been notified.',
   'restore-before':
-    "The log relies on the leader's snapshot, and the leader may know; the state is still the old one.",
-  'restore-after': "The state is that of the leader's snapshot.",
+    'The log refers to the leader’s snapshot, and the leader may know that. The state machine still has the old state.',
+  'restore-after': 'The state machine has been restored from the leader’s snapshot.',
   'configuration-before-write':
-    'A new configuration is in force here (it is from when it is appended); it is not durable.',
-  'configuration-after-write': 'The new configuration is durable; nobody counts that.',
+    'A new configuration is active on this node, because it takes effect when appended, but it is not durable.',
+  'configuration-after-write': 'The new configuration is durable, but no node has counted that yet.',
 } as const;
 export type DeathPoint = keyof typeof DEATH_POINT_NOTES;
 export const DEATH_POINTS = Object.keys(DEATH_POINT_NOTES) as readonly DeathPoint[];

@@ -9,7 +9,7 @@ export function describeFault(fault: Fault): string {
   const shown = links.length > 4 ? `${links.length} links` : links.map(field).join(', ');
   const only =
     'messages' in fault && fault.messages !== undefined
-      ? ` of ${fault.messages.map(field).join(' and ')}`
+      ? ` (${fault.messages.map(field).join(' and ')} only)`
       : '';
   return phrase`${linkWords(fault)}${only} on ${shown}`;
 }
@@ -36,11 +36,11 @@ export function describeDistribution(distribution: Distribution): string {
     case 'uniform':
       return phrase`${distribution.minMs} to ${distribution.maxMs} ms`;
     case 'normal':
-      return phrase`${distribution.meanMs} ms, give or take ${distribution.deviationMs} ms`;
+      return phrase`${distribution.meanMs} ms ± ${distribution.deviationMs} ms`;
     case 'pareto':
-      return phrase`${distribution.minMs} ms or more, with a tail of shape ${distribution.shape}`;
+      return phrase`at least ${distribution.minMs} ms (Pareto, shape ${distribution.shape})`;
     case 'wan':
-      return phrase`as between ${distribution.from} and ${distribution.to}`;
+      return phrase`the WAN latency from ${distribution.from} to ${distribution.to}`;
   }
 }
 
@@ -57,7 +57,7 @@ function linkWords(fault: Extract<Fault, { links: unknown }>): string {
     case 'reorder':
       return phrase`reordering of ${percent(fault.share)} by ${fault.byMs} ms`;
     case 'rate':
-      return phrase`rate limit of ${fault.bytesPerSecond} bytes a second`;
+      return phrase`rate limit of ${fault.bytesPerSecond} bytes per second`;
     case 'clog':
       return 'clog';
     case 'replay':
@@ -65,15 +65,15 @@ function linkWords(fault: Extract<Fault, { links: unknown }>): string {
     case 'hold':
       return 'hold';
     case 'corrupt':
-      return phrase`corruption of ${percent(fault.share)} of the frames`;
+      return phrase`corruption of ${percent(fault.share)} of frames`;
     case 'reset':
-      return phrase`reset every ${fault.everyMs} ms`;
+      return phrase`connection reset every ${fault.everyMs} ms`;
     case 'half-open':
       return 'half-open connection';
     case 'slice':
       return phrase`slices of ${fault.bytes} bytes, ${fault.gapMs} ms apart,`;
     case 'slow-close':
-      return phrase`close noticed ${fault.ms} ms late`;
+      return phrase`connection close delayed by ${fault.ms} ms`;
   }
 }
 
@@ -82,17 +82,17 @@ function nodeWords(fault: Exclude<Fault, { links: unknown }>): string {
     case 'kill':
       return fault.point === undefined ? 'kill' : phrase`kill at ${fault.point}${times(fault.nth)}`;
     case 'cpu-stall':
-      return phrase`processor stall of ${fault.busyMs} ms every ${fault.everyMs} ms`;
+      return phrase`CPU stall of ${fault.busyMs} ms every ${fault.everyMs} ms`;
     case 'clock-step':
       return phrase`clock step of ${fault.byMs} ms`;
     case 'clock-drift':
-      return phrase`clock at ${fault.rate} times real time`;
+      return phrase`clock running at ${fault.rate}× real time`;
     case 'clock-strobe':
       return phrase`clock strobe of ${fault.byMs} ms every ${fault.everyMs} ms`;
     case 'slow-disk':
       return phrase`disk writes slowed by ${describeDistribution(fault.write)}`;
     case 'failing-sync':
-      return phrase`failing sync${times(fault.nth)}`;
+      return phrase`failing fsync${times(fault.nth)}`;
     case 'full-disk':
       return phrase`disk with ${fault.bytesLeft} bytes left`;
     default:
@@ -101,11 +101,11 @@ function nodeWords(fault: Exclude<Fault, { links: unknown }>): string {
 }
 
 function times(nth: number | undefined): string {
-  return nth === undefined || nth === 1 ? '' : phrase` (time ${nth})`;
+  return nth === undefined || nth === 1 ? '' : phrase` (occurrence ${nth})`;
 }
 
 function percent(share: number): string {
-  return phrase`${Number((share * 100).toPrecision(3))} %`;
+  return phrase`${Number((share * 100).toPrecision(3))}%`;
 }
 
 /** A template tag that validates its values with {@link field}. */

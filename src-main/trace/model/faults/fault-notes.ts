@@ -11,134 +11,139 @@ export interface FaultNote {
 
 export const FAULT_NOTES: Readonly<Record<FaultType, FaultNote>> = {
   kill: {
-    does: 'SIGKILL, at once or the `nth` time, the first unless said, that the node comes to a `point` of its work. What SQLite had written stays: the page cache outlives the process.',
-    promised: 'What was acknowledged is on a majority and survives. A written vote is not given twice.',
+    does: 'Sends SIGKILL, either immediately or the `nth` time (default: the first) that the node reaches the failpoint `point`. Data that SQLite has written survives, because the page cache outlives the process.',
+    promised:
+      'Acknowledged writes are on a majority and survive. A node that has stored its vote does not vote again in that term.',
   },
   stop: {
-    does: 'Asks the process to end: it finishes its turn, closes its disk and leaves.',
-    promised: 'As for a kill. A leader does not hand over by itself: transfer first.',
+    does: 'Shuts the process down gracefully: it finishes its turn, closes its storage and exits.',
+    promised:
+      'The same as for a kill. A leader does not transfer leadership automatically, so transfer it first.',
   },
   pause: {
-    does: 'SIGSTOP. The process stands still with everything it holds; its clock goes on, and the system takes in bytes for it. Not on Windows.',
+    does: 'Sends SIGSTOP. The process freezes with all its state. Its clock keeps running, and the operating system buffers incoming data. Not available on Windows.',
     promised:
-      'A leader is replaced, and steps down once it hears the higher term. Until then it must not answer reads without asking, or without a sound lease.',
+      'A paused leader is replaced, and steps down when it sees the higher term. Until then it must not serve reads without confirming its leadership or holding a valid lease.',
   },
   'cpu-stall': {
-    does: 'Every `everyMs` the thread of the node is busy with nothing for `busyMs`, as in a long garbage collection.',
-    promised: 'Safe; live while stalls are shorter than the election timeout.',
+    does: 'Blocks the node’s thread for `busyMs` every `everyMs`, like a long garbage collection pause.',
+    promised: 'Safe. Live as long as stalls are shorter than the election timeout.',
   },
   'slow-apply': {
-    does: 'The state machine takes in nothing new; the log goes on.',
-    promised: 'Commit does not wait for it. A leader answers only what it has applied.',
+    does: 'The state machine stops applying entries, while replication continues.',
+    promised:
+      'Commits do not wait for the state machine. A leader replies only to operations that it has applied.',
   },
   'clock-step': {
-    does: 'The clock jumps by `byMs`, forward or back, once. It is over as soon as it is made, and can be made again.',
+    does: 'The clock jumps once by `byMs`, forwards or backwards. The fault ends immediately and can be repeated.',
     promised:
-      "Safe. Forward, timers are due at once; back, the node's time stands still until it is reached again.",
+      'Safe. After a jump forwards, timers fire immediately. After a jump backwards, the node’s time pauses until the clock catches up.',
   },
   'clock-drift': {
     does: 'The clock runs at `rate` times real time.',
     promised:
-      'Safe without leases. With them, only within `clockDriftBound`: a slower leader believes in its lease too long.',
+      'Safe without leases. With leases, safe only within `clockDriftBound`, because a leader with a slow clock trusts its lease for too long.',
   },
   'clock-strobe': {
-    does: 'The clock jumps to and fro by `byMs`, every `everyMs`.',
-    promised: "Safe. The node's time never decreases: it jumps forward, then stands.",
+    does: 'The clock jumps back and forth by `byMs` every `everyMs`.',
+    promised: 'Safe. The node’s time never decreases: it jumps forwards, then pauses.',
   },
   'clock-freeze': {
-    does: 'The clock stands still.',
-    promised: 'Safe. The node answers, but never times out and sends no heartbeats.',
+    does: 'The clock stops.',
+    promised: 'Safe. The node still replies, but never times out and sends no heartbeats.',
   },
   'slow-disk': {
-    does: 'Every write takes longer by the given time.',
-    promised: 'Safe. One slow follower costs nothing, a slow leader every write.',
+    does: 'Adds the given delay to every disk write.',
+    promised: 'Safe. One slow follower has no effect on latency, but a slow leader delays every write.',
   },
   'failing-sync': {
-    does: 'The `nth` sync from now fails.',
+    does: 'The `nth` fsync from now fails.',
     promised:
-      'The process ends: a second sync that succeeds would prove nothing. What depended on it was not sent.',
+      'The process exits, because a successful retry would not prove that the data is on disk. Messages that depended on the write were not sent.',
   },
   'full-disk': {
-    does: 'No more than `bytesLeft` can still be written.',
-    promised: 'The node stops; what was written stays whole. With room again it goes on.',
+    does: 'Only `bytesLeft` more bytes can be written.',
+    promised: 'The node stops, and existing data stays intact. It can continue once space is available.',
   },
   'lying-disk': {
-    does: 'Reports as synced what is not. Only a loss of power shows it; a kill alone loses nothing.',
-    promised: 'Nothing: with a majority of such disks acknowledged writes can be lost.',
+    does: 'The disk reports data as synced when it is not. Only a power loss reveals this; a kill alone loses nothing.',
+    promised: 'No guarantee. If a majority of nodes have such disks, acknowledged writes can be lost.',
   },
   'power-loss': {
-    does: 'The process dies right after a commit and before anything leaves. Of the bytes after the last sync a share stays: `kept`, or one drawn when the fault begins. The write-ahead log is cut there while the node is down; nothing is moved out of it meanwhile.',
+    does: 'The process dies right after a disk commit, before it sends anything. Only a fraction of the bytes written since the last fsync survives: `kept`, or a random fraction chosen when the fault starts. The write-ahead log is truncated there while the node is down, and is not checkpointed while the fault is active.',
     promised:
-      'With honest disks no acknowledged write is lost, wherever the cut falls: the node reopens on a clean prefix.',
+      'If disks honour fsync, no acknowledged write is lost, wherever the log is truncated. The node restarts from a valid prefix.',
   },
   'bit-rot': {
-    does: 'Kills the node. While it is down one bit of its log flips, or of the `file` named, at a place drawn from the `seed`.',
+    does: 'Kills the node, then flips one bit in its log, or in the given `file`, at a position derived from `seed`.',
     promised:
-      'Rows have checksums, and the write-ahead log is scanned before SQLite opens it, which would take a bad frame for the end.',
+      'Rows have checksums. The write-ahead log is scanned before SQLite opens it, because SQLite would treat a corrupt frame as the end of the log.',
   },
   'stale-disk': {
-    does: 'Kills the node; it comes back on the copy of its disk that was made last. Refused while there is no copy.',
+    does: 'Kills the node and restores the latest copy of its disk. Rejected if there is no copy.',
     promised:
-      'A node that forgets its vote could make two leaders in one term. The copy looks sound; a note outside the disk names what was written last, so the node stays out.',
+      'A node that forgets its vote could allow two leaders in one term. The copy looks valid, but a marker outside the disk records the last write, so the node does not rejoin.',
   },
   'wiped-disk': {
-    does: 'Kills the node; its disk is empty when it comes back.',
-    promised: 'The configuration knows the storage id, so the node may not vote under its old name.',
+    does: 'Kills the node and erases its disk.',
+    promised: 'The configuration records each node’s storage id, so the node cannot vote under its old name.',
   },
   partition: {
-    does: 'Nothing passes on the links it names.',
+    does: 'Blocks all messages on the given links.',
     promised:
-      "Only a side with a majority decides. A minority's leader appends and cannot commit; with CheckQuorum it steps down.",
+      'Only a side with a majority can make progress. A leader in the minority appends entries but cannot commit them. With CheckQuorum, it steps down.',
   },
   delay: {
-    does: 'Messages come later, counted from their sending to half a millisecond. Nothing overtakes on a link: its delay changes gradually, over about five deviations, as that of a queue does, and still has the distribution asked for.',
-    promised: 'Safe. Live while a round trip is well below the election timeout (§5.6 of the paper).',
+    does: 'Delays messages, measured from the time they were sent and accurate to half a millisecond. Messages on a link stay in order. As in a queue, the delay changes gradually, over about five standard deviations, while keeping the requested distribution.',
+    promised:
+      'Safe. Live as long as the round-trip time is well below the election timeout (§5.6 of the Raft paper).',
   },
   loss: {
-    does: 'Each message is lost with the probability `share`.',
-    promised: 'Everything is sent again until acknowledged.',
+    does: 'Drops each message with probability `share`.',
+    promised: 'Messages are retransmitted until they are acknowledged.',
   },
-  duplicate: { does: 'A message is delivered twice.', promised: 'A second copy changes nothing.' },
+  duplicate: { does: 'Delivers messages twice.', promised: 'A duplicate has no effect.' },
   reorder: {
-    does: 'A message waits, and those behind it pass.',
+    does: 'Delays some messages so that later ones overtake them.',
     promised:
-      'An old AppendEntries truncates nothing newer ([append-truncates-match](planted-bugs.md#append-truncates-match) does).',
+      'An old AppendEntries never truncates newer entries (unless the bug [append-truncates-match](planted-bugs.md#append-truncates-match) is planted).',
   },
   rate: {
-    does: 'The link carries no more bytes a second than this. What is too much waits, in order, and passes at once when the fault ends.',
-    promised: "Safe. Heartbeats wait behind entries, so writes can starve the leader's authority.",
+    does: 'Limits the link to the given number of bytes per second. Excess messages are queued in order, and are all delivered when the fault ends.',
+    promised: 'Safe. Heartbeats queue behind entries, so heavy writes can cost the leader its leadership.',
   },
   clog: {
-    does: 'Nothing passes until it ends; then everything that came passes at once, in order.',
-    promised: 'As for a partition, then for very old messages.',
+    does: 'Queues all messages until the fault ends, then delivers them in order.',
+    promised: 'The same as for a partition, followed by very old messages.',
   },
   replay: {
-    does: 'A message that was delivered comes again, `afterMs` later.',
-    promised: "Old terms are refused; this term's messages change nothing again.",
+    does: 'Delivers a message again, `afterMs` after its first delivery.',
+    promised:
+      'Messages from old terms are rejected. Repeating a message from the current term has no effect.',
   },
   hold: {
-    does: 'Messages wait until somebody delivers, drops or doubles them, one by one and in any order. When the fault ends, all that wait pass, or are lost to a partition of the link.',
+    does: 'Holds messages until you deliver, drop or duplicate them, individually and in any order. When the fault ends, the remaining messages are delivered, or dropped if the link is partitioned.',
     promised:
-      'Safe, whatever you do. Timers go on, unless the cluster goes step by step: then (`stepping`) all clocks freeze, every link is held, also of nodes that restart or join, and `step` delivers what waited longest anywhere. Clients wait as well, however long it takes.',
+      'Safe, whatever you do. Timers keep running, except in step-by-step mode (`stepping`). In that mode all clocks freeze, every link is held (including those of nodes that restart or join), and `step` delivers the oldest message in the cluster. Clients wait without timing out.',
   },
   corrupt: {
-    does: 'In this share of the frames one bit flips on the way.',
-    promised: 'Length and CRC32 reveal it; the receiver refuses the frame and reconnects.',
+    does: 'Flips one bit in the given fraction of frames.',
+    promised: 'The length and CRC32 checks detect the damage. The receiver rejects the frame and reconnects.',
   },
   reset: {
-    does: 'The connection breaks every `everyMs`.',
-    promised: 'Connections are made anew with growing pauses; the protocol sends again.',
+    does: 'Resets the connection every `everyMs`.',
+    promised: 'Nodes reconnect with backoff, and the protocol retransmits.',
   },
   'half-open': {
-    does: 'The receiver has silently forgotten the connection: it reads nothing, and the sender does not learn of it, as after the crash of a machine or a firewall. When the fault ends, the connection is reset, and what was written to it is lost.',
-    promised: 'As for a one-way partition. The sender writes until its buffers are full.',
+    does: 'The receiver silently drops the connection, as after a machine crash or a firewall timeout. It reads nothing, and the sender is not notified. When the fault ends, the connection is reset and the data written to it is lost.',
+    promised: 'The same as for a one-way partition. The sender keeps writing until its buffers are full.',
   },
   slice: {
-    does: 'Bytes come in slices with gaps between them.',
-    promised: 'Frames are put together from any slices.',
+    does: 'Delivers data in small slices with gaps between them.',
+    promised: 'Frames are reassembled however the data is split.',
   },
   'slow-close': {
-    does: 'That the other end has closed the connection is noticed that much later.',
-    promised: 'Nothing depends on closing: a new connection replaces the old one.',
+    does: 'Delays noticing that the peer has closed the connection.',
+    promised: 'Nothing depends on noticing the close, because a new connection replaces the old one.',
   },
 };

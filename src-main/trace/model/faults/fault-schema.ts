@@ -10,35 +10,35 @@ z.config({ jitless: true });
 
 const HOUR_MS = 3_600_000;
 
-const nodeId = z.string().regex(/^n[1-9]$/, 'a node is n1 to n9');
+const nodeId = z.string().regex(/^n[1-9]$/, 'expected a node name from n1 to n9');
 const milliseconds = (what: string) =>
   z
-    .number(`${what} is a number of milliseconds`)
-    .min(0, `${what} is not negative`)
-    .max(HOUR_MS, `${what} is at most an hour`);
+    .number(`${what} must be a number of milliseconds`)
+    .min(0, `${what} must not be negative`)
+    .max(HOUR_MS, `${what} must be at most one hour`);
 const positiveMs = (what: string) =>
   z
-    .number(`${what} is a number of milliseconds`)
-    .gt(0, `${what} is more than 0`)
-    .max(HOUR_MS, `${what} is at most an hour`);
+    .number(`${what} must be a number of milliseconds`)
+    .gt(0, `${what} must be more than 0`)
+    .max(HOUR_MS, `${what} must be at most one hour`);
 const share = (what: string) =>
   z
-    .number(`${what} is a number from 0 to 1`)
-    .gt(0, `${what} is more than 0`)
-    .max(1, `${what} is a share: at most 1, which is all`);
+    .number(`${what} must be a number from 0 to 1`)
+    .gt(0, `${what} must be more than 0`)
+    .max(1, `${what} must be at most 1 (100%)`);
 
-const region = z.enum(REGIONS, `a region is one of ${REGIONS.join(', ')}`);
+const region = z.enum(REGIONS, `the region must be one of ${REGIONS.join(', ')}`);
 
 /** The schema of a delay distribution. Negative samples are treated as 0. */
 export const distributionSchema = z.discriminatedUnion('kind', [
-  z.strictObject({ kind: z.literal('fixed'), ms: milliseconds('a delay') }),
+  z.strictObject({ kind: z.literal('fixed'), ms: milliseconds('the delay') }),
   z
     .strictObject({
       kind: z.literal('uniform'),
-      minMs: milliseconds('the shortest delay'),
-      maxMs: milliseconds('the longest delay'),
+      minMs: milliseconds('the minimum delay'),
+      maxMs: milliseconds('the maximum delay'),
     })
-    .refine(({ minMs, maxMs }) => minMs <= maxMs, 'the shortest delay is not above the longest'),
+    .refine(({ minMs, maxMs }) => minMs <= maxMs, 'the minimum delay must not exceed the maximum delay'),
   z.strictObject({
     kind: z.literal('normal'),
     meanMs: milliseconds('the mean'),
@@ -47,29 +47,29 @@ export const distributionSchema = z.discriminatedUnion('kind', [
   /** A heavy-tailed distribution, `minMs / U^(1/shape)`, capped at 100 times `minMs`. */
   z.strictObject({
     kind: z.literal('pareto'),
-    minMs: positiveMs('the shortest delay'),
-    shape: z.number().gt(1, 'a shape of 1 or less has no mean').max(100),
+    minMs: positiveMs('the minimum delay'),
+    shape: z.number().gt(1, 'the shape must be more than 1, or the distribution has no mean').max(100),
   }),
   /** The measured one-way latency between two regions. See `regions.ts`. */
   z
     .strictObject({ kind: z.literal('wan'), from: region, to: region })
-    .refine(({ from, to }) => from !== to, 'the way leads from one region to another'),
+    .refine(({ from, to }) => from !== to, 'the two regions must be different'),
 ]);
 export type Distribution = z.infer<typeof distributionSchema>;
 
 /** A directed link, sender first. */
 const linkName = z
   .string()
-  .regex(/^n[1-9]>n[1-9]$/, 'a link is sender and receiver, such as n1>n2')
-  .refine((name) => name.slice(0, 2) !== name.slice(3), 'a link leads from one node to another');
+  .regex(/^n[1-9]>n[1-9]$/, 'expected a link as sender>receiver, such as n1>n2')
+  .refine((name) => name.slice(0, 2) !== name.slice(3), 'a link must connect two different nodes');
 export type LinkName = z.infer<typeof linkName>;
 
 const links = {
   links: z
     .array(linkName)
-    .min(1, 'at least one link')
+    .min(1, 'at least one link is required')
     .max(72)
-    .refine((names) => new Set(names).size === names.length, 'each link once'),
+    .refine((names) => new Set(names).size === names.length, 'each link may be listed only once'),
 };
 /** The message types that a fault applies to. Defaults to all types. */
 const messages = { messages: z.array(z.string().min(1).max(32)).min(1).max(32).optional() };
@@ -79,21 +79,34 @@ const doorFaults = [
   /** Blocks all messages. `shape` is only a label for display. */
   z.strictObject({ type: z.literal('partition'), ...links, shape: z.string().max(80).optional() }),
   z.strictObject({ type: z.literal('delay'), ...links, ...messages, delay: distributionSchema }),
-  z.strictObject({ type: z.literal('loss'), ...links, ...messages, share: share('the share lost') }),
-  z.strictObject({ type: z.literal('duplicate'), ...links, ...messages, share: share('the share doubled') }),
+  z.strictObject({
+    type: z.literal('loss'),
+    ...links,
+    ...messages,
+    share: share('the fraction of messages lost'),
+  }),
+  z.strictObject({
+    type: z.literal('duplicate'),
+    ...links,
+    ...messages,
+    share: share('the fraction of messages duplicated'),
+  }),
   /** Delays some messages so that later ones overtake them. */
   z.strictObject({
     type: z.literal('reorder'),
     ...links,
     ...messages,
-    share: share('the share overtaken'),
-    byMs: positiveMs('how long it waits'),
+    share: share('the fraction of messages reordered'),
+    byMs: positiveMs('the reordering delay'),
   }),
   /** Limits the link's bandwidth. Excess messages are queued in order. */
   z.strictObject({
     type: z.literal('rate'),
     ...links,
-    bytesPerSecond: z.int(withLimits('bytes a second')).min(100, 'at least 100 bytes a second').max(1e9),
+    bytesPerSecond: z
+      .int(withLimits('a number of bytes per second'))
+      .min(100, 'the rate must be at least 100 bytes per second')
+      .max(1e9),
   }),
   /** Queues all messages until the fault ends, then delivers them in order. */
   z.strictObject({ type: z.literal('clog'), ...links, ...messages }),
@@ -102,8 +115,8 @@ const doorFaults = [
     type: z.literal('replay'),
     ...links,
     ...messages,
-    share: share('the share replayed'),
-    afterMs: positiveMs('how much later it comes again'),
+    share: share('the fraction of messages replayed'),
+    afterMs: positiveMs('the replay delay'),
   }),
   /**
    * Holds messages until they are delivered, dropped or duplicated on request. Any that remain are delivered
@@ -115,12 +128,12 @@ const doorFaults = [
 /** Faults that affect connections and their byte streams. */
 const transportFaults = [
   /** Flips a bit in some frames. The receiver must reject such a frame, which closes the connection. */
-  z.strictObject({ type: z.literal('corrupt'), ...links, share: share('the share of frames') }),
+  z.strictObject({ type: z.literal('corrupt'), ...links, share: share('the fraction of frames corrupted') }),
   /** Resets the connection repeatedly. */
   z.strictObject({
     type: z.literal('reset'),
     ...links,
-    everyMs: milliseconds('the time between resets').min(1, 'the time between resets is at least 1 ms'),
+    everyMs: milliseconds('the time between resets').min(1, 'the time between resets must be at least 1 ms'),
   }),
   /** The receiver silently drops the connection: it reads nothing, and the sender is not notified. */
   z.strictObject({ type: z.literal('half-open'), ...links }),
@@ -128,15 +141,15 @@ const transportFaults = [
   z.strictObject({
     type: z.literal('slice'),
     ...links,
-    bytes: z.int().min(1, 'a slice has a byte at least').max(65_536),
+    bytes: z.int().min(1, 'a slice must have at least one byte').max(65_536),
     gapMs: milliseconds('the gap'),
   }),
   /** Delays noticing that the peer has closed the connection. */
-  z.strictObject({ type: z.literal('slow-close'), ...links, ms: positiveMs('the time') }),
+  z.strictObject({ type: z.literal('slow-close'), ...links, ms: positiveMs('the delay') }),
 ] as const;
 
 const node = { node: nodeId };
-const nth = { nth: z.int().min(1, 'the first time is 1').max(1_000_000).optional() };
+const nth = { nth: z.int().min(1, 'nth must be at least 1').max(1_000_000).optional() };
 
 const processFaults = [
   /** Sends SIGKILL immediately, or the `nth` time from now that the node reaches `point`. */
@@ -148,10 +161,13 @@ const processFaults = [
     .strictObject({
       type: z.literal('cpu-stall'),
       ...node,
-      busyMs: positiveMs('the stall'),
+      busyMs: positiveMs('the stall duration'),
       everyMs: positiveMs('the time between stalls'),
     })
-    .refine(({ busyMs, everyMs }) => busyMs < everyMs, 'a stall is shorter than the time between two'),
+    .refine(
+      ({ busyMs, everyMs }) => busyMs < everyMs,
+      'a stall must be shorter than the time between stalls',
+    ),
   /** The state machine stops applying entries. */
   z.strictObject({ type: z.literal('slow-apply'), ...node }),
 ] as const;
@@ -164,13 +180,13 @@ const clockFaults = [
   z.strictObject({
     type: z.literal('clock-step'),
     ...node,
-    byMs: z.number(withLimits('the step is a number of milliseconds')).min(-HOUR_MS).max(HOUR_MS),
+    byMs: z.number(withLimits('the step must be a number of milliseconds')).min(-HOUR_MS).max(HOUR_MS),
   }),
   /** The clock runs at `rate` times real time. */
   z.strictObject({
     type: z.literal('clock-drift'),
     ...node,
-    rate: z.number().gt(0, 'a rate of 0 is clock-freeze').max(100),
+    rate: z.number().gt(0, 'the rate must be more than 0; use clock-freeze to stop the clock').max(100),
   }),
   /** The clock jumps back and forth by `byMs`. */
   z.strictObject({
@@ -190,7 +206,7 @@ const diskFaults = [
   z.strictObject({
     type: z.literal('full-disk'),
     ...node,
-    bytesLeft: z.int().min(0, 'there are no fewer than 0 bytes').max(1e9),
+    bytesLeft: z.int().min(0, 'the number of bytes must not be negative').max(1e9),
   }),
   /** The disk reports unsynced data as synced, so a later power loss destroys it. */
   z.strictObject({ type: z.literal('lying-disk'), ...node }),

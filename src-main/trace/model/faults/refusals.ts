@@ -16,16 +16,16 @@ export function refusalOf({ node: id, type }: NodeFault, node: NodeAsFound): str
   if (!node.alive)
     return type === 'kill' || type === 'stop'
       ? `${id} is already down.`
-      : `${id} is down; ${type} needs a node that runs. Restart it first.`;
+      : `${id} is down, and ${type} needs a running node. Restart it first.`;
   if (type !== 'pause') return undefined;
   if (!node.ready) return `${id} is still starting; pause it once it is up.`;
   return node.paused ? `${id} is already paused.` : undefined;
 }
 
 export function noSuchFault(fault: string, underWay: readonly string[]): string {
-  return `There is no fault ${fault} under way; there are ${underWay.join(', ') || 'none'}.`;
+  return `Fault ${fault} is not active. Active faults: ${underWay.join(', ') || 'none'}.`;
 }
 
 export function noSuchNode(id: string, there: readonly string[]): string {
-  return `There is no node ${id} in this cluster; it has ${there.join(', ')}.`;
+  return `There is no node ${id} in this cluster. Its nodes are ${there.join(', ')}.`;
 }

@@ -65,7 +65,7 @@ const ROUND_TRIPS: Readonly<Record<string, readonly [min: number, mean: number, 
  */
 export function wayBetween(from: Region, to: Region): WayTimes {
   const trip = ROUND_TRIPS[`${from} ${to}`] ?? ROUND_TRIPS[`${to} ${from}`];
-  if (trip === undefined) throw new Error(`no way from ${from} to ${to} was measured`);
+  if (trip === undefined) throw new Error(`no latency was measured from ${from} to ${to}`);
   const [min, mean, max] = trip;
   return { minMs: min / 2, meanMs: mean / 2, maxMs: max / 2 };
 }
