@@ -1,4 +1,4 @@
-/** What a recorded command is, in the words of an exercise: an act, the node that it was done to, and the button whose doing it is. Pure. */
+/** Maps a recorded command to an exercise action, its target node, and the button that issued it. */
 import type { NodeId } from '../consensus/replica.ts';
 import type { EventId, Nanoseconds, TraceEvent } from '../trace/model/events.ts';
 import type { Exercise } from './exercise.ts';
@@ -11,10 +11,10 @@ type Offers = Exercise['offers'];
 
 export interface Done {
   readonly act: Act | undefined;
-  /** To which it was done; of a single cut link these are both ends. */
+  /** The target nodes. For a single blocked link, these are both ends. */
   readonly nodes: readonly NodeId[];
   readonly offer: string | undefined;
-  /** What it was about; absent: the act itself. */
+  /** The event that the action refers to. Defaults to the action's own event. */
   readonly place?: Place;
 }
 
@@ -28,14 +28,17 @@ const RENAMED: Readonly<Record<string, Act>> = {
   'replace-node': 'replace',
   'add-node': 'add',
   'remove-node': 'remove',
-  // Of a change of membership: a newcomer begins as a learner.
+  // In a membership change, a new node starts as a learner.
   'add-learner': 'add',
   'add-voter': 'promote',
 };
-/** What the lab does by itself is nobody's act. */
+/** Origins of commands that the lab issues automatically. These never count as the student's actions. */
 const BY_ITSELF: readonly string[] = ['lab', 'nemesis', 'fork'];
 
-/** Undefined for what is none of them. That it was refused is on record afterwards. */
+/**
+ * Returns the action that an operator event represents, or undefined if it is neither an action nor a
+ * button's command. A rejection is recorded as a later event.
+ */
 export function doneBy(event: Asked, offers: Offers): Done | undefined {
   if (BY_ITSELF.includes(event.origin)) return undefined;
   const command = event.command as Fields;
@@ -47,21 +50,24 @@ export function doneBy(event: Asked, offers: Offers): Done | undefined {
   return { act, nodes, offer };
 }
 
-/** Undefined where it is none that an exercise speaks of. */
+/** Returns the exercise action for a command, or undefined if exercises have no name for it. */
 export function actOf(command: Fields): Act | undefined {
   const { type, kind } = partIn(command);
   const name = String(type ?? kind);
   return ACTS.find((act) => act === (RENAMED[name] ?? name));
 }
 
-/** Whoever gave the command: a button, or somebody who typed it. */
+/**
+ * Returns the button whose steps match the command, whether the student clicked the button or typed the
+ * command.
+ */
 export function offerDoneBy({ command }: Pick<Asked, 'command'>, offers: Offers): string | undefined {
   return Object.entries(offers).find(([, offer]) =>
     stepsOf(offer).some((step) => isDoing(step, command as Fields)),
   )?.[0];
 }
 
-/** What says who is concerned, and by what. */
+/** Returns the part of a command that holds its kind and target node. */
 function partIn(command: Fields): Fields {
   const [change] = Array.isArray(command['changes']) ? (command['changes'] as Fields[]) : [];
   return faultIn(command) ?? change ?? command;
@@ -71,16 +77,16 @@ function faultIn(command: Fields): Fields | undefined {
   return command['kind'] === 'inject' ? (command['fault'] as Fields | undefined) : undefined;
 }
 
-/** Whom every cut link leads to or from. */
+/** Returns the nodes that are an end of every blocked link. */
 function cutOff(links: unknown): NodeId[] {
   if (!Array.isArray(links)) return [];
   const ends = links.map((link) => String(link).split('>'));
   return (ends[0] ?? []).filter((node) => ends.every((pair) => pair.includes(node)));
 }
 
-/** Fields of a step that a command calls otherwise. */
+/** Step fields that have a different name in the recorded command. */
 const ON_RECORD: Readonly<Record<string, string>> = { from: 'expected', to: 'value' };
-/** The way of reading, which a command may leave out. */
+/** The read mode, which a command may omit. */
 const OFTEN_UNSAID = 'read';
 
 function isDoing(step: Fields, command: Fields): boolean {
@@ -93,7 +99,7 @@ function isDoing(step: Fields, command: Fields): boolean {
   const given = isOfOptions ? (command['options'] as Fields) : command;
   const fields = isOfOptions ? Object.keys(wanted) : ['key', 'value', 'from', 'to', 'node', OFTEN_UNSAID];
   return fields.every((field) => {
-    // A word such as leader is a node's name by then.
+    // A target such as `leader` has been resolved to a node id in the command, so any node matches.
     const isOpen =
       wanted[field] === undefined ||
       (field === 'node' && !/^n[1-9]$/.test(String(wanted[field]))) ||
@@ -102,7 +108,10 @@ function isDoing(step: Fields, command: Fields): boolean {
   });
 }
 
-/** `lyingDisk: all` becomes the fault `lying-disk` of each node. */
+/**
+ * True if the step injects this fault. For example, `lyingDisk: all` matches a `lying-disk` fault on any
+ * node.
+ */
 function isInjecting(step: Fields, { type, node }: Fields): boolean {
   const name = String(type).replace(/-([a-z])/g, (_, letter: string) => letter.toUpperCase());
   const wanted = step[name];

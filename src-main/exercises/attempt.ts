@@ -1,4 +1,7 @@
-/** What the recording of an attempt shows at a moment: how things stand, what has happened, and what became of what each button asked for. */
+/**
+ * Tracks the state of an exercise attempt from its events: the cluster state, past events, and the outcome of
+ * each button's operations.
+ */
 import { majorityOf } from '../consensus/members.ts';
 import type { NodeId, OperationId } from '../consensus/replica.ts';
 import { leaderOf, type Seen } from '../control/live-state.ts';
@@ -20,7 +23,7 @@ import { stepsOf } from './exercise-scenario.ts';
 import type { OfferAnswer } from './model/graded.ts';
 import type { ExerciseCondition, OfferStanding } from './moments.ts';
 
-/** Kinds that conditions ask for by what happened. */
+/** The event kinds that event conditions look at. */
 const HAPPENINGS: ReadonlySet<EventKind> = new Set<EventKind>([
   'role',
   'truncate',
@@ -32,33 +35,33 @@ const HAPPENINGS: ReadonlySet<EventKind> = new Set<EventKind>([
 
 const CALLS = Object.keys(CALL_FORMS);
 
-/** What a button asked for last, which may be several operations. */
+/** The operations started by the most recent click on a button. */
 interface Offered {
   readonly operations: Set<OperationId>;
-  /** Operations still to be asked for. */
+  /** The number of operations that have not been issued yet. */
   unasked: number;
   unanswered: number;
-  /** Of those that were not acknowledged the first: decided against, or never answered. */
+  /** The outcome of the first operation that was not acknowledged. */
   failure: 'fail' | 'unknown' | undefined;
   value: string | null;
-  /** When it was pressed; afterwards, when its last answer came. */
+  /** The time of the click or, once there are replies, of the latest reply. */
   atNs: Nanoseconds;
 }
 
 export class Attempt {
   readonly state: ClusterState = initialState([]);
-  /** Nodes that a moment gave a name. */
+  /** Node aliases defined by the `as` field of a moment. */
   readonly named = new Map<string, NodeId>();
-  /** The planted bug, once the cluster is handed over. */
+  /** The planted bug. Set when the student takes control. */
   bug: string | undefined;
   readonly #offers: Exercise['offers'];
   readonly #conditions: Conditions;
   readonly #happenings: Happenings;
   readonly #happened: TraceEvent[] = [];
   readonly #offered = new Map<string, Offered>();
-  /** When a button last did something, which may be no operation. */
+  /** The last time that each button issued a command, whether or not it was a client operation. */
   readonly #done = new Map<string, Nanoseconds>();
-  /** Commands of buttons, whose operations are to begin. */
+  /** Maps a command event to the button that issued it, so that its operations can be attributed. */
   readonly #pressed = new Map<EventId, string>();
   #seen: Seen = { atNs: 0, state: this.state, notable: [] };
   #isAcknowledged = false;
@@ -84,7 +87,11 @@ export class Attempt {
     );
   }
 
-  /** @param offers in the order in which an act is taken for one of them */
+  /**
+   * Applies the next event.
+   *
+   * @param offers The buttons, in the order in which they are matched against a command.
+   */
   take(event: TraceEvent, offers: Exercise['offers']): void {
     reduce(this.state, event);
     this.#seen = { atNs: event.atNs, state: this.state, notable: [] };
@@ -93,7 +100,7 @@ export class Attempt {
     this.#follow(event, offers);
   }
 
-  /** From here on what happens counts as having happened. */
+  /** A baseline for counting events from now on. */
   get now(): Since {
     return { position: this.#happened.length, acknowledged: this.state.operations.acknowledged };
   }
@@ -127,7 +134,10 @@ export class Attempt {
     }
   }
 
-  /** What a button's operation was answered, in a word or by its value; undefined before it is pressed. */
+  /**
+   * Returns the reply to a button's operation as a value or a short status. Undefined if the button has not
+   * been clicked.
+   */
   answerTo(offer: string): OfferAnswer | undefined {
     const offered = this.#offered.get(offer);
     const standing = standingOf(offered);
@@ -209,7 +219,7 @@ function isCall(command: object): boolean {
   return CALLS.includes(String((command as { kind?: unknown }).kind));
 }
 
-/** Everybody who runs has voted in the newest term, and for nobody a majority. */
+/** True if every running node has voted in the latest term and no candidate has a majority. */
 function isSplit(nodes: readonly NodeState[]): boolean {
   const term = Math.max(...nodes.map((node) => node.term));
   const votes = new Map<NodeId, number>();

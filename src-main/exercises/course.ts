@@ -1,4 +1,7 @@
-/** Courses: exercises in an order. The lab has one; a teacher hands out others, each as one file. */
+/**
+ * Loads courses, which are ordered lists of exercises. One course is built in; teachers can distribute others
+ * as single files.
+ */
 import { z } from 'zod';
 import { withLimits } from '../trace/model/limit-words.ts';
 import { durationSchema } from '../scenarios/language/durations.ts';
@@ -16,9 +19,9 @@ import {
 
 export interface Course {
   readonly title: string;
-  /** Of the whole course, where that is said. */
+  /** The duration of the whole course, if specified. */
   readonly minutes: number | null;
-  /** Only so long after the beginning of an exercise the lab shows how it is done. */
+  /** How long after the start of an exercise "Show me" becomes available. */
   readonly showAfterMs: number;
   readonly exercises: readonly Exercise[];
 }
@@ -39,7 +42,7 @@ function packRead(exercise: z.ZodType) {
   });
 }
 
-/** The form of the file, for editors. */
+/** The pack schema without transforms, for generating the JSON Schema. */
 export const packForm: z.ZodType = packRead(exerciseForm);
 
 const packSchema = packRead(exerciseSchema).transform((pack, context): Course => {
@@ -63,26 +66,26 @@ const packSchema = packRead(exerciseSchema).transform((pack, context): Course =>
   return { title: pack.title, minutes, showAfterMs, exercises };
 });
 
-/** A copy that was changed is another exercise than the lab's of the same name, and so are its results. */
+/** Gives a modified copy of a built-in exercise its own id, so that their results are kept separate. */
 function toldApart(exercise: Exercise, shipped: readonly Exercise[]): Exercise {
   const same = shipped.find(({ id }) => id === exercise.id);
   if (same === undefined || JSON.stringify(same) === JSON.stringify(exercise)) return exercise;
   return { ...exercise, id: `${exercise.id}-own` };
 }
 
-/** Of a pack, or of a single exercise. Throws a `FileError` with file, line and column. */
+/** Parses a pack or a single exercise as a course. Throws a `FileError` with the file, line and column. */
 export function parseCourse(file: string, text: string): Course {
   if (formatNamed(text) === 'quorum-lab/pack') return readYaml(file, text, packSchema).value;
   const exercise = toldApart(parseExercise(file, text), shippedExercises());
   return { title: exercise.title, minutes: null, showAfterMs: 0, exercises: [exercise] };
 }
 
-/** Throws a `FileError` with file, line and column. */
+/** Reads a pack or a single exercise from a file. Throws a `FileError` with the file, line and column. */
 export function readCourse(file: string): Course {
   return parseCourse(file, readText(file));
 }
 
-/** The one that comes with the lab. */
+/** Returns the built-in course. */
 export function shippedCourse(): Course {
   return { title: 'Consensus, step by step', minutes: null, showAfterMs: 0, exercises: shippedExercises() };
 }

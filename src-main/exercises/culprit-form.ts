@@ -1,11 +1,11 @@
-/** How an exercise file names the first event that a planted bug causes. */
+/** The schema for `culprit`, which identifies the first event that a planted bug causes. */
 import { z } from 'zod';
 import { EVENT_FORMS } from '../trace/exchange/event-forms.ts';
 import type { Form } from '../trace/exchange/form.ts';
 import { STATE_KINDS } from '../trace/model/reducer.ts';
 
 const KINDS = [...STATE_KINDS].sort();
-/** Fields with text for people, which may be reworded. */
+/** Fields with human-readable text. They cannot be matched, because their wording may change. */
 const TEXT_FIELDS: readonly string[] = ['reason', 'error', 'refused'];
 
 const eventPattern = z
@@ -34,5 +34,5 @@ const eventPattern = z
 
 export type EventPattern = z.infer<typeof eventPattern>;
 
-/** A pattern, or in older files a phrase (see `released-sentences.ts`). */
+/** An event pattern or, in older files, a phrase (see `released-sentences.ts`). */
 export const culpritForm = z.union([eventPattern, z.string().trim().min(1).max(400)]);

@@ -1,4 +1,7 @@
-/** The first event that should not have been in a run with a planted bug, and whether somebody pointed at it. */
+/**
+ * Finds the first event that breaks a rule in a run with a planted bug, so that a student's submission can be
+ * checked.
+ */
 import { eventId, type EventId, type Nanoseconds, type TraceEvent } from '../trace/model/events.ts';
 import { releasedReasonFacts } from '../trace/model/released-reasons.ts';
 import type { EventPattern } from './culprit-form.ts';
@@ -8,15 +11,15 @@ import { releasedSentence } from './released-sentences.ts';
 interface Found {
   readonly event: EventId;
   readonly atNs: Nanoseconds;
-  /** What its node did then is one thing, of which every event is as right. */
+  /** The input that the node was handling. Any event with the same cause is also accepted as correct. */
   readonly of: EventId;
 }
 
-/** `reworded`: the event matches a phrase except for the wording of its reason. */
+/** `reworded` means that the event matches a phrase except for the wording of its reason. */
 type Match = 'exact' | 'reworded' | undefined;
 
 export class Culprit {
-  /** One search per bug: the trace says which bug was drawn only after its events. */
+  /** One search per bug, because the trace identifies the selected bug only after its events. */
   readonly #searches: { readonly wanted: EventPattern | string; exact?: Found; reworded?: Found }[];
 
   constructor({ bugs = [] }: Pick<Exercise, 'bugs'>) {
@@ -32,7 +35,11 @@ export class Culprit {
     }
   }
 
-  /** @param drawn which bug it is, from 1 on */
+  /**
+   * Returns the culprit event for a bug, if it has occurred.
+   *
+   * @param drawn The bug's number in the exercise, starting at 1.
+   */
   of(drawn: number): Found | undefined {
     const search = this.#searches[drawn - 1];
     return search?.exact ?? search?.reworded;
@@ -59,7 +66,10 @@ function foundIn(event: TraceEvent): Found {
   return { event: eventId(event), atNs: event.atNs, of: stimulusOf(event) };
 }
 
-/** What made its node act, as far as this node knows: the message that it took in, a timer, somebody who asked. */
+/**
+ * Returns the local event that triggered this one, such as a message delivery, a timer or a command. Returns
+ * the event's own id if there is none.
+ */
 export function stimulusOf(event: TraceEvent): EventId {
   const own = `${event.source}/${event.incarnation}/`;
   return event.cause?.startsWith(own) === true ? event.cause : eventId(event);

@@ -1,4 +1,4 @@
-/** What an exercise is made into: the scenario that prepares it, the one in which the lab does it, and what a button does. */
+/** Builds the scenarios for an exercise: its setup, a scripted attempt, and the steps behind a button. */
 import { parse } from 'yaml';
 import { scenarioSchema, shippedScenario, type Scenario } from '../scenarios/scenario.ts';
 import type { Exercise, ExerciseFields } from './exercise.ts';
@@ -6,37 +6,37 @@ import type { Exercise, ExerciseFields } from './exercise.ts';
 type Fields = Readonly<Record<string, unknown>>;
 type Staged = ExerciseFields & Pick<Exercise, 'drawn'>;
 
-/** Up to the hand-over; then the cluster is somebody's. */
+/** Returns the scenario that prepares the cluster and then leaves it running for the student. */
 export function preparationOf(exercise: Exercise): Scenario {
   const scenario = scenarioSchema.parse(scenarioFields(exercise, { exercise: exercise.id }, []));
   return { ...scenario, steps: scenario.steps.slice(0, -1) };
 }
 
-/** Prepared, handed over, and then played by the lab in place of a person. */
+/** Returns a scenario that prepares the cluster and then runs `steps` in place of a student. */
 export function playOf(exercise: Exercise, played: string, steps: unknown): Scenario {
   const handOver = { exercise: exercise.id, played };
   return scenarioSchema.parse(scenarioFields(exercise, handOver, expanded(exercise, steps)));
 }
 
-/** What a button does, as a scenario for a cluster that is up. */
+/** Returns a scenario that runs a button's steps on a running cluster. */
 export function pressOf(exercise: Exercise, offer: string): Scenario {
   const scenario = preparationOf(exercise);
   const steps = scenarioSchema.shape.steps.parse(expanded(exercise, [{ offer }]));
   return { ...scenario, workload: { ...scenario.workload, clients: 0 }, steps };
 }
 
-/** What a button does, step by step. */
+/** Returns the steps that a button runs. */
 export function stepsOf(offer: ExerciseFields['offers'][string] | undefined): readonly Fields[] {
   const steps = offer?.do ?? [];
   return Array.isArray(steps) ? (steps as Fields[]) : [steps as Fields];
 }
 
-/** The bug that the cluster has; undefined where it is sound. */
+/** Returns the selected planted bug, or undefined if the exercise has none. */
 export function bugIn({ bugs, drawn = 1 }: Staged): string | undefined {
   return bugs?.[drawn - 1]?.bug;
 }
 
-/** Buttons give way to what they do, and a right answer to its place. */
+/** Replaces each `offer` step with the button's steps, and each `answer` step with the correct choice. */
 export function expanded(exercise: Staged, steps: unknown): Fields[] {
   return (steps as readonly Fields[]).flatMap((step) => {
     const { offer, answer, ...rest } = step;
@@ -72,7 +72,7 @@ interface Setup extends Fields {
   readonly steps: readonly Fields[];
 }
 
-/** Its own, or that of the scenario which brings its bug out. */
+/** Returns the exercise's own setup, or the setup of the scenario that triggers its planted bug. */
 function setupOf(exercise: Staged): Setup {
   const bug = bugIn(exercise);
   if (bug !== undefined) {

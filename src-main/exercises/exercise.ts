@@ -1,4 +1,7 @@
-/** Exercises: a prepared cluster, what is to be brought about in it, and the proof that this can be done. */
+/**
+ * The exercise file format: a prepared cluster, the objectives to achieve in it, and a solution that proves
+ * they can be met.
+ */
 import { createHash } from 'node:crypto';
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
@@ -20,10 +23,10 @@ const id = z
   .regex(/^[a-z][a-z0-9-]{0,40}$/, 'a short name of lower-case letters, digits and hyphens');
 const line = z.string().trim().min(1).max(400);
 
-/** How a part is read that belongs to the scenario which is made of the exercise. */
+/** Wraps the schema of a field that is passed through to the generated scenario. */
 type Reading = (schema: z.ZodType) => z.ZodType<unknown>;
 
-/** Checked, and kept as it was written: the scenario is checked once more, as a whole. */
+/** Validates a field but keeps its raw value, because the generated scenario is parsed again as a whole. */
 const asWritten: Reading = (schema) =>
   z.unknown().superRefine((value, context) => {
     const checked = schema.safeParse(value);
@@ -34,9 +37,11 @@ const { cluster, workload } = scenarioSchema.shape;
 const { at, after, when, within } = stepTiming;
 
 function fieldsRead(as: Reading) {
-  /** A step of a scenario, or the press of a button that the exercise offers. */
+  /** A step that clicks one of the exercise's buttons. */
   const press = z.strictObject({ offer: id, at, after, when, within });
-  /** A question is answered rightly, which is known only when the exercise was drawn. */
+  /**
+   * A step that answers a question correctly. The correct choice is known only after a bug has been selected.
+   */
   const answer = z.strictObject({ answer: id, at, after, when, within });
   const steps = as(z.array(z.union([press, answer, stepSchema])).min(1, 'at least one step'));
   return z.strictObject({
@@ -44,18 +49,18 @@ function fieldsRead(as: Reading) {
     version: z.literal(1, 'this version of Quorum Lab reads exercises of version 1'),
     title: z.string().trim().min(1).max(80),
     group: z.string().trim().min(1).max(40).default('Exercises'),
-    /** The place in the course. */
+    /** The exercise's position in the course. */
     order: z.int().min(1).max(999).default(999),
     minutes: z.int(withLimits('whole minutes')).min(1).max(60),
-    /** The idea that it teaches, in a sentence. It tells the answers. */
+    /** The idea that the exercise teaches, in one sentence. It gives away the answers. */
     goal: line,
-    /** What people take for true before. */
+    /** The common misconception that the exercise corrects. */
     misconception: line,
-    /** Where to read about it. */
+    /** A reference for further reading. */
     source: line,
-    /** On which it can be done: the simulation has no disks to damage. */
+    /** The engines that can run the exercise. The simulation does not support disk corruption. */
     engines: scenarioSchema.shape.engines,
-    /** A scenario without an end: after its last step the cluster is handed over. */
+    /** A scenario without an `end` step. The student takes control after its last step. */
     setup: z
       .strictObject({
         cluster: as(cluster),
@@ -64,14 +69,16 @@ function fieldsRead(as: Reading) {
         steps: as(z.array(stepSchema)).optional(),
       })
       .optional(),
-    /** Instead of a set-up: one of these planted bugs, brought out by its scenario, and drawn by the seat. */
+    /**
+     * An alternative to `setup`: one of these planted bugs is selected by seat and triggered by its scenario.
+     */
     bugs: z
       .array(
         z.strictObject({
           bug: z.enum(PLANTED_BUGS, `a planted bug is one of ${PLANTED_BUGS.join(', ')}`),
           /** The first event that breaks a rule. */
           culprit: culpritForm,
-          /** The last one: where to look. */
+          /** The final hint, which says where to look. */
           hint: line,
           explain: z.string().trim().min(1).max(1_000),
         }),
@@ -79,18 +86,21 @@ function fieldsRead(as: Reading) {
       .min(2, 'at least two: with one there is nothing to find')
       .max(20)
       .optional(),
-    /** What happens to the logs is the point: they stand below the cluster. */
+    /** Shows the nodes' logs below the cluster, for exercises that are about the logs. */
     logs: z.boolean('true or false').default(false),
-    /** Everything else is refused. */
+    /** The actions that the student may use. Other actions are rejected. */
     tools: z.array(z.enum(ACTS, `a tool is one of ${ACTS.join(', ')}`)).default([]),
-    /** Buttons, so that nobody has to type. */
+    /** Buttons that run predefined steps, so that students do not have to type commands. */
     offers: z
       .record(
         id,
         z.strictObject({
           label: line,
           do: as(stepSchema.or(z.array(stepSchema).min(1).max(10))),
-          /** Only while one of these objectives is the next one: earlier or later it would spoil the attempt. */
+          /**
+           * Enables the button only while one of these objectives is current. At other times it could ruin
+           * the attempt.
+           */
           during: id
             .transform((one) => [one])
             .or(z.array(id).min(1))
@@ -98,15 +108,15 @@ function fieldsRead(as: Reading) {
         }),
       )
       .default({}),
-    /** Asked before anything is done, unless said. */
+    /** By default, a question is asked before the student can act. */
     questions: z
       .array(
         z.strictObject({
           id,
           ask: line,
-          /** It is asked once this objective is met, again and again until the answer is right. */
+          /** Asks the question once this objective is met, and repeats it until the answer is correct. */
           after: id.optional(),
-          /** Right is what comes about first. */
+          /** The correct choice is the one whose condition becomes true first. */
           choices: z
             .array(
               z.strictObject({
@@ -122,32 +132,32 @@ function fieldsRead(as: Reading) {
       )
       .max(1, 'one question')
       .default([]),
-    /** In this order: each begins where the one before was met. */
+    /** The objectives, in order. Each one starts when the previous one is met. */
     objectives: z
       .array(
         z.strictObject({
           id,
           text: line,
           moments: z.array(momentForm).min(1).max(10),
-          /** A sentence for a usual mistake. */
+          /** Messages to show for common mistakes. */
           misses: z.array(z.strictObject({ when: wantedForm, say: line })).default([]),
-          /** For who is early: the exercise is solved without it. */
+          /** Marks an optional objective for students who finish early. */
           bonus: z.boolean('true or false').default(false),
-          /** Of a bonus: what one knows once it is met. */
+          /** The explanation shown when a bonus objective is met. */
           explain: line.optional(),
         }),
       )
       .min(1)
       .max(10),
-    /** The attempt has failed as soon as this is so. */
+    /** Conditions that fail the attempt as soon as one of them is true. */
     never: z.array(wantedForm).default([]),
-    /** Where to look; what to do; which clicks. */
+    /** Up to three increasingly specific hints: where to look, what to do, and what to click. */
     hints: z.array(line).max(3).default([]),
     explain: z.string().trim().min(1).max(4_000),
     solution: steps,
-    /** What the solution goes on with, so that the bonus is met, too. */
+    /** Steps that follow the solution and meet the bonus objectives. */
     further: steps.optional(),
-    /** What must not be enough, and the objectives that it leaves unmet. */
+    /** Wrong solutions, each with the objectives that it must leave unmet. */
     decoys: z.array(z.strictObject({ name: line, unmet: z.array(id).min(1), steps })).default([]),
   });
 }
@@ -155,7 +165,7 @@ function fieldsRead(as: Reading) {
 const exerciseFields = fieldsRead(asWritten);
 export type ExerciseFields = z.infer<typeof exerciseFields>;
 
-/** Without its name: that is the file's. */
+/** The schema of an exercise file. The exercise's id is not a field; it comes from the file name. */
 export const exerciseSchema = exerciseFields.superRefine((exercise, context) => {
   const say = (path: PropertyKey[], message: string): void => {
     context.addIssue({ code: 'custom', path, message });
@@ -175,7 +185,7 @@ export const exerciseSchema = exerciseFields.superRefine((exercise, context) => 
   }
 });
 
-/** The solution and what meets the bonus after it; the solution alone where there is none. */
+/** Returns the solution followed by the bonus steps, if there are any. */
 export function furtherPlay({
   solution,
   further = [],
@@ -188,7 +198,7 @@ interface Flaw {
   readonly message: string;
 }
 
-/** It comes after all that solves the exercise, and is proved, too. */
+/** Validates that bonus objectives come last and have both an explanation and steps that meet them. */
 function* flawsOfBonus({ objectives, further }: ExerciseFields): Generator<Flaw> {
   const first = objectives.findIndex(({ bonus }) => bonus);
   if (first === 0)
@@ -220,7 +230,7 @@ function* flawsOfBonus({ objectives, further }: ExerciseFields): Generator<Flaw>
     };
 }
 
-/** Objectives, buttons and bugs that are spoken of and are not there. */
+/** Yields an error for each reference to an undefined objective, button or bug. */
 function* unknownNames({ objectives, offers, questions, decoys, bugs }: ExerciseFields): Generator<Flaw> {
   const ids = objectives.map((one) => one.id);
   const noObjective = (name: string): string =>
@@ -257,17 +267,21 @@ function* unknownNames({ objectives, offers, questions, decoys, bugs }: Exercise
     }
 }
 
-/** The form of the file, for editors. */
+/** The exercise schema with the full scenario sub-schemas, for generating the JSON Schema. */
 export const exerciseForm: z.ZodType = fieldsRead((schema) => schema);
 
 export interface Exercise extends ExerciseFields {
-  /** Its file's name. */
+  /** Derived from the file name. */
   readonly id: string;
-  /** Which of its bugs, from 1 on; the first one unless said. */
+  /** The number of the selected bug, starting at 1. Defaults to the first. */
   readonly drawn?: number;
 }
 
-/** The same exercise with one of its bugs; any other as it is. @param number another one gives another bug */
+/**
+ * Selects one of the exercise's planted bugs. An exercise without bugs is returned unchanged.
+ *
+ * @param number Selects the bug, modulo the number of bugs.
+ */
 export function drawnFrom(exercise: Exercise, number: number): Exercise {
   const { bugs, hints, explain } = exercise;
   const place = number % (bugs?.length ?? 1);
@@ -277,7 +291,7 @@ export function drawnFrom(exercise: Exercise, number: number): Exercise {
   return { ...exercise, ...told, drawn: place + 1 };
 }
 
-/** Throws {@link FileError} with file, line and column. */
+/** Reads an exercise file. Throws {@link FileError} with the file, line and column. */
 export function readExercise(file: string): Exercise {
   return parseExercise(file, readText(file));
 }
@@ -287,7 +301,7 @@ export function parseExercise(file: string, text: string): Exercise {
   return { ...value, id: nameOf(file) };
 }
 
-/** What the hand-over can name: a file or a title may be anything. */
+/** Derives a valid exercise id from an arbitrary file name or title. */
 export function nameOf(file: string): string {
   const title = path.basename(file);
   const name = title
@@ -296,12 +310,12 @@ export function nameOf(file: string): string {
     .replace(/[^a-z0-9]+/g, '-')
     .replace(/^-|-$/g, '');
   const isWhole = /^[\x20-\x7e]*$/.test(title);
-  // Two titles in another script are two exercises.
+  // Add a hash so that different titles in non-Latin scripts get different ids.
   const told = isWhole ? '' : createHash('sha256').update(title).digest('hex').slice(0, 8);
   return [name.slice(0, 48), told].filter((part) => part !== '').join('-') || 'exercise';
 }
 
-/** In the order of the course. */
+/** Returns the built-in exercises in course order. */
 export function shippedExercises(): Exercise[] {
   const folder = path.join(resourceFolder(), 'exercises');
   return readdirSync(folder)
@@ -310,7 +324,7 @@ export function shippedExercises(): Exercise[] {
     .sort((a, b) => a.order - b.order || a.id.localeCompare(b.id));
 }
 
-/** Throws {@link FileError} for a name that is none of them. */
+/** Returns a built-in exercise. Throws {@link FileError} if the name is unknown. */
 export function shippedExercise(name: string): Exercise {
   const all = shippedExercises();
   const found = all.find((one) => one.id === name);

@@ -1,17 +1,20 @@
-/** Grades what a trace holds, whoever reads it: a process, or a window's lab. */
+/** Grades an exercise attempt from its trace, using any trace reader. */
 import type { EventId, Nanoseconds } from '../trace/model/events.ts';
 import type { QueryAnswer, QueryName, QueryParams } from '../trace/model/queries.ts';
 import type { Exercise } from './exercise.ts';
 import { Grader } from './grader.ts';
 import type { Graded, OfferAnswer } from './model/graded.ts';
 
-/** Asks the reader of one trace. */
+/** A function that queries one trace. */
 export type AskTrace = <Q extends QueryName>(query: Q, params: QueryParams<Q>) => Promise<QueryAnswer<Q>>;
 
 const EVENTS_AT_ONCE = 5_000;
 const END_NS = Number.MAX_SAFE_INTEGER;
 
-/** Which exercise the run is an attempt at: what its hand-over says. Undefined for any other run. */
+/**
+ * Returns the id of the exercise that the run is an attempt at, from its `hand-over` event. Undefined for
+ * other runs.
+ */
 export async function exerciseOfTrace(ask: AskTrace): Promise<string | undefined> {
   const { events } = await ask('events', {
     ...{ fromNs: 0, toNs: END_NS, limit: 1 },
@@ -26,14 +29,14 @@ export async function gradeTrace(exercise: Exercise, ask: AskTrace): Promise<Gra
   return (await readGraded(exercise, ask)).graded;
 }
 
-/** The whole trace. */
+/** Feeds the whole trace to a new grader. */
 export async function readGraded(exercise: Exercise, ask: AskTrace): Promise<GradedReading> {
   const reading = new GradedReading(exercise, ask);
   await reading.readTo(END_NS);
   return reading;
 }
 
-/** Goes on where it stopped: a run may still be recorded. */
+/** Grades a trace incrementally, so that it can follow a run that is still being recorded. */
 export class GradedReading {
   readonly #grader: Grader;
   readonly #ask: AskTrace;
@@ -57,12 +60,12 @@ export class GradedReading {
     if (toNs < END_NS) this.#grader.passTo(toNs);
   }
 
-  /** What came back for what a button asked. */
+  /** Returns the reply to a button's operation. */
   answerTo(offer: string): OfferAnswer | undefined {
     return this.#grader.answerTo(offer);
   }
 
-  /** The label of a button that was pressed while the window did not offer it. */
+  /** The label of a button that was used at a time when it was not available. */
   get untimely(): string | undefined {
     return this.#grader.untimely;
   }

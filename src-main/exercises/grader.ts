@@ -1,6 +1,6 @@
 /**
- * Reads a recording in its order and says which objectives of an exercise were met, and why not. Nothing but the events counts, so live and
- * afterwards it says the same.
+ * Grades an exercise attempt by replaying its events in order. The result depends only on the events, so it
+ * is the same during and after the run.
  */
 import type { NodeId } from '../consensus/replica.ts';
 import type { Since } from '../scenarios/performing/conditions.ts';
@@ -22,13 +22,13 @@ type Fields = Readonly<Record<string, unknown>>;
 
 interface LastDone {
   readonly command: string;
-  /** How often it was asked for again since. */
+  /** How many times the same command has been repeated since. */
   again: number;
   readonly goneOnTo: string;
   readonly before: { readonly at: number; readonly begun: Place; readonly since: Since };
 }
 
-/** So many moments may end with one event. */
+/** The maximum number of moments that a single event can complete. */
 const MOMENTS_AT_ONCE = 20;
 
 export class Grader {
@@ -37,31 +37,31 @@ export class Grader {
   readonly #questions: Questions;
   readonly #help = new Help();
   readonly #culprit: Culprit;
-  /** Which of the exercise's bugs it is. */
+  /** The number of the selected bug, starting at 1. */
   #drawn: number | null = null;
-  /** What counts as having happened in this attempt; absent until the cluster is handed over. */
+  /** The baseline at which the student took control. Undefined during setup. */
   #handedOver: (Since & Pick<Place, 'atNs'>) | undefined;
   #played: string | null = null;
-  /** A run that went on from another one, in which nobody sat. */
+  /** True if the run is a fork of another run. Forks do not count as attempts. */
   #isForked = false;
   #isIncomplete = false;
-  /** The run is being ended, which is nobody's doing. */
+  /** True once the run is shutting down. Later events are not the student's actions. */
   #isOver = false;
   #failed: (Place & { readonly reason: string }) | undefined;
-  /** One for each objective that was met, in their order. */
+  /** One entry per objective that has been met, in order. */
   readonly #met: { readonly place: Place; readonly overNs: Nanoseconds }[] = [];
-  /** The place of the moment that is awaited. */
+  /** The index of the current moment within the current objective. */
   #at = 0;
-  /** When the moment before was over. */
+  /** The point at which the previous moment was completed. */
   #begun: Place = { event: '', atNs: 0 };
   #since: Since = { position: 0, acknowledged: 0 };
-  /** How often what is awaited several times has come about. */
+  /** How often the condition has been met, for a moment with `times`. */
   #times = 0;
-  /** Since when what is awaited is so without a break. */
+  /** The point since which the current condition has held continuously. */
   #held: Place | undefined;
-  /** The act that the last moment was, which may still be refused. */
+  /** The command that completed the previous moment. It is kept because it may still be rejected. */
   #lastDone: LastDone | undefined;
-  /** Why the objective had to begin again. */
+  /** A message that explains the latest setback, such as a restarted objective or a wrong answer. */
   #lapse = '';
 
   constructor(exercise: Exercise) {
@@ -73,15 +73,15 @@ export class Grader {
     );
   }
 
-  /** A button that was pressed when it is not there; a window would not have offered it. */
+  /** The label of a button that was used at a time when the window would not have offered it. */
   untimely: string | undefined;
 
-  /** Every event in order; what changes nothing may be left out. */
+  /** Applies the next event. Events that do not change the state may be omitted. */
   take(event: TraceEvent): void {
     if (this.#isOver || !isChange(event.kind)) return;
     this.passTo(event.atNs);
     const { leader } = this.#attempt;
-    // Only what somebody asks for can be a button's doing, and most events are none of that.
+    // Only operator events can come from a button, so skip computing the button order for all others.
     const offers = event.kind === 'operator' ? this.#offers : this.#exercise.offers;
     this.#attempt.take(event, offers);
     if (event.kind === 'gap' && this.#handedOver !== undefined) this.#isIncomplete = true;
@@ -90,7 +90,7 @@ export class Grader {
     if (this.#handedOver === undefined || !this.#isOpen) return;
     this.#questions.look(this.#attempt, this.#handedOver, event.atNs);
     if (this.#moment === undefined) return;
-    // Who has solved it may play on.
+    // After solving the exercise, the student can keep experimenting without failing it.
     const never = this.#solved === undefined ? this.#exercise.never : [];
     const broken = never.find((one) => this.#attempt.holds(one, this.#handedOver ?? this.#since));
     if (broken !== undefined) {
@@ -107,7 +107,7 @@ export class Grader {
     for (let count = 0; count < MOMENTS_AT_ONCE && this.#look(event, done, leader); count++);
   }
 
-  /** Time has gone on with nothing else: a stretch may be over, and an act may come too late. */
+  /** Advances time without an event. This can complete a timed condition or expire a `within` deadline. */
   passTo(atNs: Nanoseconds): void {
     this.#help.passTo(atNs);
     if (this.#handedOver === undefined || !this.#isOpen) return;
@@ -147,7 +147,7 @@ export class Grader {
     };
   }
 
-  /** What is awaited, and what is so instead. */
+  /** Explains why an objective is not met yet: what comes next, and the current state of the cluster. */
   #reason(place: number): string {
     if (this.#handedOver === undefined) return 'The cluster is being prepared.';
     if (this.#isForked) return 'This run went on from another one, and counts for no exercise.';
@@ -164,7 +164,7 @@ export class Grader {
     return [this.#lapse, next, stands].filter((part) => part !== '').join(' ');
   }
 
-  /** The last objective that it takes, once it is met. */
+  /** The last required objective, once it has been met. */
   get #solved() {
     const { objectives } = this.#exercise;
     return this.#failed === undefined
@@ -172,7 +172,10 @@ export class Grader {
       : undefined;
   }
 
-  /** Of two buttons that do the same it is the one that is there. */
+  /**
+   * The buttons, with the currently available ones first so that they win if two buttons issue the same
+   * command.
+   */
   get #offers(): Exercise['offers'] {
     const objective = this.#exercise.objectives[this.#met.length]?.id;
     return { ...offersNow(this.#exercise, { isReady: true, objective }), ...this.#exercise.offers };
@@ -182,7 +185,7 @@ export class Grader {
     return !this.#isForked && !this.#isIncomplete && this.#failed === undefined;
   }
 
-  /** Counts every moment that was over. */
+  /** A key that changes whenever a moment is completed. */
   get #place(): string {
     return `${this.#met.length} ${this.#at}`;
   }
@@ -191,7 +194,7 @@ export class Grader {
     return this.#exercise.objectives[this.#met.length]?.moments[this.#at];
   }
 
-  /** @returns what was rightly said above the view */
+  /** Handles an operator event. Returns an action if it is a correct answer or a correct event submission. */
   #hear(event: Operator): Done | undefined {
     const command = event.command as Fields;
     if (command['kind'] === 'end') this.#isOver = true;
@@ -219,7 +222,7 @@ export class Grader {
   #point({ event, of }: Fields): Done | undefined {
     const culprit = this.#drawn === null ? undefined : this.#culprit.of(this.#drawn);
     if (culprit === undefined || this.#moment?.did !== 'point') return undefined;
-    // Only the lab need not say which it means.
+    // Only a scripted attempt may omit the event.
     const isRight = event === undefined ? this.#played !== null : [event, of].includes(culprit.of);
     if (isRight) return { ...doneInPanel('point'), place: culprit };
     const [node = 'That node'] = String(event).split('/');
@@ -234,7 +237,10 @@ export class Grader {
     this.#held = undefined;
   }
 
-  /** @returns whether a moment was over with it, so that the next one is looked at */
+  /**
+   * Tests the current moment against an event. Returns true if it was completed and the next moment should be
+   * tested too.
+   */
   #look(event: TraceEvent, done: Done | undefined, leaderBefore: NodeId | undefined): boolean {
     const moment = this.#moment;
     if (moment === undefined) return false;
@@ -252,7 +258,7 @@ export class Grader {
       this.#next(done.place ?? placeOf(event), event.atNs);
       const command = JSON.stringify((event as Operator).command);
       this.#lastDone = { command, again: 0, goneOnTo: this.#place, before: { at, begun, since } };
-      // One act is one moment.
+      // One action completes at most one moment.
       return false;
     }
     if (!isMeanwhile) {
@@ -261,7 +267,7 @@ export class Grader {
     }
     if (none !== undefined) {
       if (!this.#attempt.holds(none, this.#since)) return false;
-      // The stretch without it begins anew.
+      // The forbidden condition occurred, so the waiting period starts again.
       this.#held = placeOf(event);
       this.#since = this.#attempt.now;
       return false;
@@ -281,24 +287,28 @@ export class Grader {
     return true;
   }
 
-  /** What was asked for, and is told as refused, was not done. */
+  /** Undoes the progress made by a command that turned out to be rejected. */
   #takeBack(event: Operator): void {
     if (this.#lastDone?.command !== JSON.stringify(event.command)) return;
     const { again, goneOnTo, before } = this.#lastDone;
-    // Of a double click the second one is refused.
+    // After a double click, only the second command is rejected.
     if (again > 0) {
       this.#lastDone.again--;
       return;
     }
     this.#lastDone = undefined;
-    // What it was to lead to has come about all the same.
+    // Later moments have already been completed, so keep the progress.
     if (goneOnTo !== this.#place) return;
     if (before.at > this.#at) this.#met.pop();
     [this.#at, this.#begun, this.#since] = [before.at, before.begun, before.since];
     this.#lapse = `That was refused: ${event.refused ?? ''}`;
   }
 
-  /** @param overNs when the moment was over, from which the next one counts */
+  /**
+   * Completes the current moment.
+   *
+   * @param overNs The completion time, from which the next moment is timed.
+   */
   #next(place: Place, overNs: Nanoseconds): void {
     this.#lapse = '';
     this.#at++;
@@ -308,7 +318,7 @@ export class Grader {
     this.#at = 0;
   }
 
-  /** The objective begins anew. */
+  /** Restarts the current objective from its first moment. */
   #again(place: Place, reason: string): void {
     if (this.#at === 0 && this.#times === 0) return;
     this.#lapse = reason;
@@ -317,7 +327,10 @@ export class Grader {
   }
 }
 
-/** @returns undefined where something else was to be done, and null where it was done to no node */
+/**
+ * Returns the target node if the action matches `did`, null if it matches but has no target, and undefined if
+ * it does not match.
+ */
 function nodeWanted(
   did: NonNullable<Moment['did']>,
   { act, nodes, offer }: Done,

@@ -1,4 +1,4 @@
-/** What help somebody took in an attempt: hints, and how long a person was waited for. */
+/** Tracks the help used in an attempt: hints, and time spent waiting for a teacher. */
 import type { Nanoseconds } from '../trace/model/events.ts';
 import type { HelpTaken } from './model/graded.ts';
 
@@ -8,7 +8,7 @@ export class Help {
   #stuckSinceNs: Nanoseconds | undefined;
   #nowNs: Nanoseconds = 0;
 
-  /** What was noted of them. */
+  /** Applies a recorded `hint` or `stuck` command. */
   hear(command: Readonly<Record<string, unknown>>, atNs: Nanoseconds): void {
     this.passTo(atNs);
     const { kind, hint, on } = command;

@@ -1,9 +1,9 @@
-/** The JSON Schema of exercises, for editors that complete and check while one writes. */
+/** Generates the JSON Schemas for exercises and packs, which editors use for completion and validation. */
 import { jsonSchemaOf } from '../scenarios/language/json-schema.ts';
 import { packForm } from './course.ts';
 import { exerciseForm } from './exercise.ts';
 
-/** Describes what a file may hold. Whether its steps go together only its reader can tell. */
+/** Returns the JSON Schema for exercise files. Rules that span steps are checked only by the parser. */
 export function exerciseJsonSchema(): object {
   return {
     ...jsonSchemaOf(exerciseForm),

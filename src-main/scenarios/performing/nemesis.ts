@@ -1,4 +1,7 @@
-/** A random nemesis: faults upon faults for a while, then a stable phase in which liveness may be asked for. */
+/**
+ * Runs a random nemesis: a period of overlapping faults, followed by a stable phase in which liveness can be
+ * checked.
+ */
 import { isQuorum, votersOf } from '../../consensus/members.ts';
 import { Refused } from '../../trace/model/refused.ts';
 import type { ProtocolOptions } from '../../consensus/protocols.ts';
@@ -23,9 +26,9 @@ interface Performed {
   readonly endsMs: number;
 }
 
-/** A draw that cannot be done is drawn anew so often. */
+/** The maximum number of attempts to generate an action that is currently possible. */
 const DRAWS_MAX = 12;
-/** Between two looks at what is to end or to begin. */
+/** How often the nemesis checks for faults to start or heal. */
 const TICK_MS = 50;
 
 export class Nemesis {
@@ -35,7 +38,7 @@ export class Nemesis {
   readonly #ask: Ask;
   readonly #signal: AbortSignal | undefined;
   readonly #exchange: MemberExchange;
-  /** Until then some clock may stand still that was turned back. */
+  /** Until this time, a clock that was set back may still be stalled. */
   #standsUntilMs = 0;
 
   constructor(
@@ -89,7 +92,7 @@ export class Nemesis {
         left.push(one);
         continue;
       }
-      // A fault may have ended by itself: its node was restarted for another reason.
+      // The fault may already have ended because its node was restarted for another reason.
       if (this.#cluster.faults.some(({ id }) => id === one.id)) await this.#end(one);
     }
     return left;
@@ -99,7 +102,7 @@ export class Nemesis {
     try {
       await this.#ask({ kind: 'end-fault', fault: id });
     } catch (error) {
-      // A node that was removed meanwhile is not started again.
+      // A node that has been removed in the meantime is not restarted.
       const isGone = !isLinkFault(fault) && !this.#cluster.nodes.some((node) => node.id === fault.node);
       if (!isGone) throw error;
     }
@@ -137,14 +140,17 @@ export class Nemesis {
         }
         if (id !== undefined) return { id, fault, endsMs: this.#live.clock.nowMs() + lastsMs };
       } catch (error) {
-        // A node went down in this very moment.
+        // A node went down just as the action was issued. Try another action.
         if (!(error instanceof Refused)) throw error;
       }
     }
     return undefined;
   }
 
-  /** undefined where the stage has no such fault, or its node went down in this very moment; that is on record. */
+  /**
+   * Injects a fault and returns its id. Returns undefined if the engine does not support the fault or its
+   * node has just gone down; the rejection is recorded.
+   */
   async #inject(fault: Fault): Promise<FaultId | undefined> {
     try {
       return (await this.#ask({ kind: 'inject', fault })).fault;
@@ -154,19 +160,19 @@ export class Nemesis {
     }
   }
 
-  /** Counts every step back as one of the same clock. */
+  /** Extends the stall deadline, conservatively assuming that every backward step hits the same clock. */
   #noteStep(byMs: number): void {
     if (byMs < 0) this.#standsUntilMs = Math.max(this.#standsUntilMs, this.#live.clock.nowMs()) - byMs;
   }
 
   #canBegin(drawn: Drawn): boolean {
     if (drawn.kind === 'membership') return true;
-    // Whatever else acts on a node ends with a start, which a lost disk does not allow.
+    // Healing another fault on this node would restart it, which is impossible without its disk.
     if (drawn.kind === 'lost-disk' && faultsOn(this.#cluster.faults, drawn.node).length > 0) return false;
     if (drawn.kind !== 'fault') return this.#isUp(drawn.node);
     const { fault } = drawn;
     const { faults } = this.#cluster;
-    // A second fault that lets nothing pass would teach nothing.
+    // Blocking a link that is already blocked would have no effect.
     if (conflictOf(fault, faults) !== undefined || isStoppedAlready(fault, faults)) return false;
     return isLinkFault(fault) || this.#isUp(fault.node);
   }
@@ -183,7 +189,10 @@ export class Nemesis {
     );
   }
 
-  /** Never is so much out that no majority is left. */
+  /**
+   * Returns the state for generating the next action. A node is expendable only if a quorum keeps running
+   * without it.
+   */
   #view(acting: readonly Performed[]): NemesisView {
     const nodes = this.#cluster.nodes.map(({ id }) => id);
     const out = new Set([
@@ -202,12 +211,15 @@ export class Nemesis {
     return { nodes, leader, expendable, exchangeable, free, options: this.#options };
   }
 
-  /** One that is still starting is left alone: who asked for it would be told that it cannot run. */
+  /** True if the node is ready and not paused. A node that is still starting would reject commands. */
   #isUp(id: NodeId): boolean {
     return this.#cluster.nodes.some((node) => node.id === id && node.ready && !node.paused);
   }
 
-  /** One random majority stays well and connected; the others are crashed, cut off, or reach only some of it. */
+  /**
+   * Keeps a random majority healthy and connected. The other nodes are crashed, isolated, or connected to
+   * only part of the majority.
+   */
   async #stablePhase(dice: NemesisDice, rest: 'random' | 'crash' | 'cut' | 'bridge'): Promise<void> {
     const configuration = committedConfiguration(this.#live.latest);
     const voters = configuration === undefined ? [] : votersOf(configuration);
@@ -237,7 +249,7 @@ export class Nemesis {
   }
 }
 
-/** A node that may be down, or does nothing, for as long as it acts. */
+/** True if the fault may keep its node down or unresponsive while it is active. */
 function takesOut(fault: Fault): boolean {
   return isDown(fault) || fault.type === 'pause' || fault.type === 'clock-freeze';
 }

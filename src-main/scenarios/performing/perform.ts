@@ -1,4 +1,4 @@
-/** Performs a scenario's steps, one after another, on whatever it is staged on. */
+/** Runs a scenario's steps in order on a real or simulated cluster. */
 import { reasonOf } from '../../runtime/reason.ts';
 import { Refused } from '../../trace/model/refused.ts';
 import type { RecordedCommand } from '../../trace/model/commands.ts';
@@ -19,29 +19,35 @@ import { streamOf, TAKEN_OVER, type Play } from './play.ts';
 import { StepActor, STEP_MS_MAX } from './step-actor.ts';
 import { leftUnjudged } from './unjudged.ts';
 
-/** A scenario cannot go on; the message says at which step and why. */
+/** Thrown when a scenario cannot continue. The message names the step and the reason. */
 export class ScenarioFailed extends Error {}
 
-/** How long the nodes and the first leader may take to appear. */
+/** How long to wait for the nodes to start and elect the first leader. */
 const FIRST_LEADER_MS_MAX = 60_000;
-/** Between two rounds that have no time of their own. */
+/** The minimum pause between rounds of a `repeat` block. */
 const ROUND_MS_MIN = 1;
 
-/** What was seen while it was performed. */
+/** The outcome of running a scenario's steps. */
 export interface Performed {
-  /** The step that could not be done, and why; null when all were. */
+  /** Describes the step that failed and why. Null if no step failed. */
   readonly failure: string | null;
-  /** The run was ended before its last step, or before all was looked at that is expected while the cluster runs. */
+  /** True if the run was stopped before its last step, or before all live expectations were evaluated. */
   readonly interrupted: boolean;
-  /** What was expected on the way. */
+  /** Results of the expectations that were evaluated while the cluster was running. */
   readonly met: readonly MetExpectation[];
-  /** When the steps were over, since the run's start; absent where nobody waited for that. */
+  /**
+   * The time at which the steps finished, since the start of the run. Absent if the caller did not wait for
+   * them.
+   */
   readonly overMs?: number;
-  /** Faults that had the name. */
+  /** Fault ids, keyed by the name that a step gave the fault. */
   readonly faults: Readonly<Record<string, readonly FaultId[]>>;
 }
 
-/** Performs the steps up to `end: run`, and what is expected at the end while the cluster still runs. `signal` ends the waiting early. */
+/**
+ * Runs the steps up to `end: run`, then evaluates the final expectations that need a running cluster.
+ * `signal` aborts any wait.
+ */
 export async function perform(play: Play, cluster: StagedCluster, live: Watched): Promise<Performed> {
   const performance = new Performance(play, cluster, live);
   return performance.perform();
@@ -54,10 +60,10 @@ class Performance {
   readonly #actor: StepActor;
   readonly #random: () => number;
   readonly #met: MetExpectation[] = [];
-  /** Steps and expectations that were looked at to the end. */
+  /** The steps and expectations that have been fully evaluated. */
   readonly #judged = new Set<object>();
   #hasEnded = false;
-  /** When the steps began. */
+  /** The time at which the first step could start. */
   #begunMs = 0;
 
   constructor(play: Play, cluster: StagedCluster, live: Watched) {
@@ -78,17 +84,17 @@ class Performance {
       }
       this.#begunMs = this.#nowMs;
       await this.#steps(scenario.steps, '');
-      // An attempt at an exercise ends with its last step: calls may stay open.
+      // A scripted attempt at an exercise ends with its last step, even if calls are still in flight.
       if (!doAnExercise(scenario.steps)) await this.#actor.settled();
     } catch (error) {
       if (!(error instanceof ScenarioFailed)) throw error;
       failure = error.message;
     }
     const isLeft = failure === null && areLeftOpen(scenario.steps);
-    // What comes now is how the run is ended, and counts for no figure.
+    // Mark the end of the steps, so that shutdown is excluded from all metrics.
     if (!isLeft && this.#play.signal?.reason !== TAKEN_OVER) this.#record({ kind: 'end' });
     const overMs = this.#recordedMs;
-    // Judged also where a step failed: what is so, is so.
+    // Evaluate the final expectations even if a step failed, since they still describe the cluster.
     if (!this.#isOver) await this.#expectAtEnd();
     const left = this.#isOver ? leftUnjudged(scenario, this.#judged, this.#cluster.protocol) : [];
     const interrupted = this.#isOver && (!this.#hasEnded || left.length > 0);
@@ -111,7 +117,7 @@ class Performance {
     throw new ScenarioFailed(`${missing} within ${FIRST_LEADER_MS_MAX / 1000} s of the start.`);
   }
 
-  /** @returns whether the run is to end */
+  /** Runs a list of steps and returns true if the run should end. */
   async #steps(steps: readonly ScenarioStep[], within: string): Promise<boolean> {
     const begunMs = this.#nowMs;
     let since = sinceNow(this.#live);
@@ -124,7 +130,8 @@ class Performance {
           this.#hasEnded = true;
           return true;
         }
-        // A step that only looks, or makes a call in passing, has not seen the last of what was done before.
+        // A step that only observes, or starts a call without waiting, keeps the baseline, because the
+        // previous action may still be taking effect.
         if (!onlyLooks(step) && !callsInPassing(step)) since = sinceNow(this.#live);
         if (await this.#step(step, place, since)) return true;
       } catch (error) {
@@ -145,7 +152,7 @@ class Performance {
     if (step.after !== undefined) await pause(this.#live.clock, this.#drawn(step.after), signal);
   }
 
-  /** Nothing is drawn where nothing is left to chance. */
+  /** Picks a delay in milliseconds. A fixed delay consumes no random number. */
   #drawn({ min, max, unit }: Rest): number {
     const drawn = min === max ? min : min + this.#random() * (max - min);
     return unit === 'ms' ? drawn : drawn * this.#actor.options.heartbeatMs;
@@ -170,7 +177,9 @@ class Performance {
     return false;
   }
 
-  /** An expectation that the end of the run cuts short is not judged: its stretch was not over, or its event was still to come. */
+  /**
+   * Evaluates an expectation. If the run stops first, the expectation is left unevaluated instead of failing.
+   */
   async #expect(expectation: Expectation, withinMs: number | undefined, step?: number): Promise<void> {
     if (this.#isOver || !isExpectedUnder(expectation, this.#cluster.protocol)) return;
     const met = await this.#actor.expect(expectation, withinMs);
@@ -183,7 +192,10 @@ class Performance {
     this.#met.push(met.met ? met : { ...met, atMs: this.#recordedMs });
   }
 
-  /** A refusal is recorded, and is what the step is for where it says so. */
+  /**
+   * Runs a step and records any rejection. A rejection fails the step unless the step's `refused` field
+   * permits it.
+   */
   async #attempt(step: ScenarioStep, since: Since): Promise<void> {
     let refusal: string | undefined;
     try {
@@ -248,7 +260,7 @@ class Performance {
     return this.#live.clock.nowMs();
   }
 
-  /** How far the recording has come. */
+  /** The latest time that the recording has reached. */
   get #recordedMs(): number {
     return (this.#live.latest?.atNs ?? 0) / 1e6;
   }
@@ -266,7 +278,7 @@ function onlyLooks({ wait, expect, let: names }: ScenarioStep): boolean {
   return wait !== undefined || expect !== undefined || names !== undefined;
 }
 
-/** A call that nothing had to come about for, and whose answer nobody waits for. */
+/** True if the step makes a client call with no `when` condition and does not wait for the reply. */
 function callsInPassing(step: ScenarioStep): boolean {
   const call = callIn(step);
   return call !== undefined && step[call]?.awaited === false && step.when === undefined;

@@ -1,4 +1,4 @@
-/** What is performed, and what its course rests on. */
+/** The inputs that determine how a scenario's steps run. */
 import type { ProtocolOptions } from '../../consensus/protocols.ts';
 import { randomStream } from '../../node/random.ts';
 import { streamSeed } from '../../node/stream-seed.ts';
@@ -7,21 +7,27 @@ import type { Scenario } from '../scenario.ts';
 export interface Play {
   readonly scenario: Scenario;
   readonly options: ProtocolOptions;
-  /** Seed of everything that is left to chance. */
+  /** The seed for all random choices. */
   readonly seed: number;
-  /** Random numbers by what they are for, where they may go on by another seed; those of `seed` if absent. */
+  /**
+   * Returns a random stream for a purpose. Lets a fork switch to a new seed. Defaults to streams derived from
+   * `seed`.
+   */
   readonly stream?: (purpose: string, number: number) => () => number;
-  /** The cluster has long been up: the first step begins at once. */
+  /** Set if the cluster is already running, so the first step starts immediately. */
   readonly isUnderWay?: true;
-  /** How long a soak goes on, from the first step on; one round if absent. */
+  /** The duration of a soak test, from the first step. If absent, the soak steps run once. */
   readonly forMs?: number;
   readonly signal?: AbortSignal;
 }
 
-/** Why a signal ends a play whose cluster goes on with another one: then nothing is told of an end. */
+/**
+ * The abort reason used when a fork replaces the scenario. The cluster keeps running, so no `end` event is
+ * recorded.
+ */
 export const TAKEN_OVER = 'taken over';
 
-/** The random numbers of a play for one purpose. */
+/** Returns the scenario's random stream for the given purpose. */
 export function streamOf({ seed, stream }: Play, purpose: string, number: number): () => number {
   return stream?.(purpose, number) ?? randomStream(streamSeed(seed, purpose, number));
 }

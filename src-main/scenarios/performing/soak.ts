@@ -1,23 +1,26 @@
-/** Rounds of a soak: how long the faults of the next one may last, so that the last round ends when the run is to end. */
+/** Plans the rounds of a soak test, adjusting the last round's faults so that it ends on time. */
 import type { ScenarioStep } from '../language/step.ts';
 
-/** Faults of a shorter round teach nothing. */
+/** The minimum duration of a round's faults. Shorter rounds are not useful. */
 const FAULTS_MS_MIN = 5_000;
 
 export class SoakRounds {
   readonly #steps: readonly ScenarioStep[];
   readonly #endsMs: number;
-  /** What a round takes beside its faults, as the one before showed. */
+  /** The time that the previous round took in addition to its faults. */
   #restMs = 0;
   #begun: { readonly atMs: number; readonly faultsMs: number } | undefined;
 
-  /** @param endsMs when it is to end; undefined: after one round */
+  /** @param endsMs The time at which the soak should end, or undefined to run one round. */
   constructor(steps: readonly ScenarioStep[], endsMs: number | undefined) {
     this.#steps = steps;
     this.#endsMs = endsMs ?? -Infinity;
   }
 
-  /** The steps of the next round; undefined when the time is over. There is one round at least. */
+  /**
+   * Returns the steps of the next round, or undefined when the time is up. There is always at least one
+   * round.
+   */
   next(nowMs: number): readonly ScenarioStep[] | undefined {
     if (this.#begun !== undefined) {
       if (nowMs >= this.#endsMs) return undefined;
@@ -29,7 +32,7 @@ export class SoakRounds {
     return steps;
   }
 
-  /** Where no other round would fit behind this one, its faults last for what is left. */
+  /** If no further round would fit, makes this round's nemesis last for the remaining time. */
   #within(step: ScenarioStep, leftMs: number): ScenarioStep {
     const { nemesis } = step;
     if (nemesis === undefined) return step;
@@ -39,7 +42,7 @@ export class SoakRounds {
   }
 }
 
-/** Whether the scenario says itself what becomes of the time that a run is given. */
+/** True if the steps contain a soak block, which then controls how the run's duration is used. */
 export function isSoak(steps: readonly ScenarioStep[]): boolean {
   return steps.some(({ repeat }) => repeat?.soak === true);
 }

@@ -1,11 +1,14 @@
-/** Names a stable phase, by which the rule `liveness` judges the run. */
+/** Records a stable phase, which the `liveness` rule uses to check the run. */
 import type { StableForm } from '../language/step.ts';
 import type { Cast } from './cast.ts';
 import type { Watched } from '../../control/live-state.ts';
 import type { StagedCluster } from '../../cluster/running-cluster.ts';
 import { pause } from '../../control/stage.ts';
 
-/** Resolves when what the phase promises has been seen, or is overdue. It breaks nothing: who is not healthy is so by faults. */
+/**
+ * Resolves when the phase's guarantees have been observed or are overdue. Injects no faults: any unhealthy
+ * nodes are the result of earlier steps.
+ */
 export async function passStablePhase(
   { healthy, commitWithin: boundMs, noLeaderChange: calmMs }: StableForm,
   cluster: StagedCluster,
@@ -29,7 +32,8 @@ async function somethingNewIsCommitted(
   live: Watched,
   signal: AbortSignal | undefined,
 ): Promise<void> {
-  // What is recorded lags behind the run: what was committed before is known only a little later.
+  // The recording lags behind the run, so the commit index at the start of the phase is only known a little
+  // later.
   let before: number | undefined;
   await live.until(
     ({ atNs, state }) => {

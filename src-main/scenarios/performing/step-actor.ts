@@ -1,4 +1,4 @@
-/** Does what one step says. */
+/** Executes the action of a single step. */
 import { changedOptions } from '../../consensus/protocol-record.ts';
 import type { ProtocolOptions } from '../../consensus/protocols.ts';
 import type { NodeId } from '../../consensus/replica.ts';
@@ -29,10 +29,10 @@ import { passStablePhase } from './stable-phase.ts';
 import { streamOf, type Play } from './play.ts';
 import type { StagedCluster } from '../../cluster/running-cluster.ts';
 
-/** How long a step may take unless it says otherwise. */
+/** The default timeout of a step. */
 export const STEP_MS_MAX = 60_000;
 
-/** What a step asks of each node that it names. */
+/** Step fields that send one command to each target node, paired with the command's kind. */
 const ON_ONE_NODE = [
   ['snapshot', 'snapshot'],
   ['campaign', 'campaign'],
@@ -55,7 +55,7 @@ export class StepActor {
   readonly #caller: Caller;
   readonly #expectNow: ExpectNow;
   #nemeses = 0;
-  /** The options that the nodes go by now. */
+  /** The options currently in effect on the nodes. */
   options: ProtocolOptions;
 
   constructor(
@@ -80,12 +80,12 @@ export class StepActor {
     this.#expectNow = new ExpectNow(live, cluster, this.#cast, this.conditions, signal);
   }
 
-  /** Every fault that had a name. */
+  /** The ids of all named faults, keyed by name. */
   get faults(): Readonly<Record<string, readonly FaultId[]>> {
     return this.#names.every;
   }
 
-  /** When the calls that nobody waited for have ended. */
+  /** Resolves when all calls with `awaited: false` have finished. */
   settled(): Promise<void> {
     return this.#caller.settled();
   }
@@ -95,8 +95,9 @@ export class StepActor {
   }
 
   /**
-   * Events count that happened since then, operations from now on. Rejects with `NotDone`. What is recorded lags behind the run, so what was
-   * true before does not count: that somebody waits is on record, and only what is seen from there on is looked at.
+   * Waits for a condition, and rejects with `NotDone` on timeout. Events count from `position`, and
+   * operations from the start of the wait. Because the recording lags behind the run, the wait itself is
+   * recorded and only later snapshots are tested.
    */
   async comesAbout(condition: Awaited, { position }: Since, msMax: number): Promise<void> {
     const since = { ...sinceNow(this.#live), position };
@@ -115,7 +116,7 @@ export class StepActor {
       throw new NotDone(`"${condition.sentence}" did not come about within ${msMax / 1000} s.`);
   }
 
-  /** Rejects with `Refused` or `NotDone` and a sentence. */
+  /** Executes a step. Rejects with `Refused` or `NotDone` and a user-facing message. */
   async act(step: ScenarioStep, since: Since): Promise<void> {
     const fault = faultIn(step);
     if (fault !== undefined) return this.#faults.begin(fault.draft, step.for, step.as);
@@ -168,7 +169,7 @@ export class StepActor {
     for (const [name, target] of Object.entries(names)) this.#cast.bind(name, await this.#cast.one(target));
   }
 
-  /** What is not said is as the scenario's own workload has it. */
+  /** Changes the workload. Omitted fields default to the scenario's top-level workload. */
   setWorkload({ clients, ...changes }: NonNullable<ScenarioStep['workload']>): void {
     const own = this.#play.scenario.workload;
     const { perSecond = own.perSecond, keys = own.keys } = changes;
@@ -195,7 +196,10 @@ export class StepActor {
     await nemesis.perform(plan, random);
   }
 
-  /** Each node that a step names gets an operator event of its own, but for a change that is made at once. */
+  /**
+   * Sends all of a step's membership fields as a single change. Other multi-node steps record one operator
+   * event per node.
+   */
   async #changeMembership(step: ScenarioStep): Promise<void> {
     const { add = [], promote = [], transition = 'auto' } = step;
     const demote = await this.#cast.resolveAll(step.demote ?? []);
@@ -244,7 +248,7 @@ export class StepActor {
     return signal === undefined ? {} : { signal };
   }
 
-  /** Whether it is on record that this was refused. */
+  /** True if this rejection has already been recorded in the trace. */
   hasRecorded(refusal: Refused): boolean {
     return this.#performer.hasRecorded(refusal);
   }

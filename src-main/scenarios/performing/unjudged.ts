@@ -1,4 +1,4 @@
-/** Expectations that a run was ended before, as they are told: by name, and never as met. */
+/** Lists the expectations that were not evaluated because the run stopped early. They never count as met. */
 import type { ProtocolId } from '../../consensus/protocols.ts';
 import { isExpectedUnder, isOfTheWhole, type Expectation } from '../language/expectation.ts';
 import { callIn, type ScenarioStep } from '../language/step.ts';
@@ -10,7 +10,11 @@ export function unjudged(text: string): MetExpectation {
   return { text, met: false, measured: 'not judged: the run was ended before', judged: false };
 }
 
-/** @param judged steps and expectations that were looked at */
+/**
+ * Returns a result for each expectation that has not been evaluated.
+ *
+ * @param judged The steps and expectations that were evaluated.
+ */
 export function leftUnjudged(
   { steps, expect }: Scenario,
   judged: ReadonlySet<object>,
@@ -52,7 +56,7 @@ function looksAtAnswer(step: ScenarioStep): boolean {
   );
 }
 
-/** Nearly as the file says it. */
+/** Formats an expectation in nearly the same syntax as the file. */
 function nameOf({ under: _, ...expectation }: Expectation): string {
   return Object.entries(expectation)
     .filter(([, value]) => value !== undefined)
