@@ -146,7 +146,7 @@ export class Attempt {
       return doneNs === undefined ? undefined : { text: 'done', atNs: doneNs };
     }
     const { atNs, value } = offered;
-    if (standing === 'open') return { text: 'no answer yet', atNs };
+    if (standing === 'open') return { text: 'no reply yet', atNs };
     if (standing === 'failed')
       return { text: offered.failure === 'fail' ? 'failed' : 'outcome unknown', atNs };
     const isRead = stepsOf(this.#offers[offer]).some((step) => Object.hasOwn(step, 'get'));

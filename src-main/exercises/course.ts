@@ -30,14 +30,19 @@ const title = z.string().trim().min(1).max(80);
 
 function packRead(exercise: z.ZodType) {
   return z.strictObject({
-    format: z.literal('quorum-lab/pack', 'a pack begins with "format: quorum-lab/pack"'),
-    version: z.literal(1, 'this version of Quorum Lab reads packs of version 1'),
+    format: z.literal('quorum-lab/pack', 'a pack must start with "format: quorum-lab/pack"'),
+    version: z.literal(1, 'this version of Quorum Lab supports only version 1 packs'),
     title,
-    minutes: z.int(withLimits('whole minutes')).min(1).max(600).optional(),
+    minutes: z.int(withLimits('a whole number of minutes')).min(1).max(600).optional(),
     showAfter: durationSchema.optional(),
     exercises: z
-      .array(z.union([z.string(), exercise], 'the name of an exercise, or an exercise written out whole'))
-      .min(1, 'at least one exercise')
+      .array(
+        z.union(
+          [z.string(), exercise],
+          'expected the name of a built-in exercise or a complete inline exercise',
+        ),
+      )
+      .min(1, 'at least one exercise is required')
       .max(100),
   });
 }
@@ -58,8 +63,10 @@ const packSchema = packRead(exerciseSchema).transform((pack, context): Course =>
         ? shipped.find(({ id }) => id === given)
         : toldApart({ ...own, id: nameOf(own.title) }, shipped);
     if (found === undefined)
-      say(`there is no exercise "${String(given)}"; there are ${shipped.map(({ id }) => id).join(', ')}`);
-    else if (exercises.some(({ id }) => id === found.id)) say(`the exercise "${found.id}" is there twice`);
+      say(
+        `unknown exercise "${String(given)}"; available exercises: ${shipped.map(({ id }) => id).join(', ')}`,
+      );
+    else if (exercises.some(({ id }) => id === found.id)) say(`the exercise "${found.id}" is listed twice`);
     else exercises.push(found);
   }
   const { minutes = null, showAfter: showAfterMs = 0 } = pack;

@@ -12,13 +12,15 @@ const eventPattern = z
   .strictObject({
     node: z
       .string()
-      .regex(/^(n[1-9]|load|lab)$/, 'a node such as n2, or load for an event of a client')
+      .regex(/^(n[1-9]|load|lab)$/, 'expected a node such as n2, or load for a client event')
       .describe('the node that recorded the event'),
-    event: z.enum(KINDS, `a kind of event: ${KINDS.join(', ')}`).describe('the kind of the event'),
+    event: z
+      .enum(KINDS, `the event kind must be one of ${KINDS.join(', ')}`)
+      .describe('the kind of the event'),
     where: z
       .record(z.string(), z.union([z.string(), z.number(), z.boolean(), z.null()]))
       .optional()
-      .describe('values that fields of the event must have'),
+      .describe('the values that the event’s fields must have'),
   })
   .superRefine(({ event, where = {} }, context) => {
     const forms: Readonly<Record<string, Form>> = EVENT_FORMS[event];

@@ -20,7 +20,7 @@ import { ACTS, IN_PANEL, momentForm, wantedForm } from './moments.ts';
 
 const id = z
   .string()
-  .regex(/^[a-z][a-z0-9-]{0,40}$/, 'a short name of lower-case letters, digits and hyphens');
+  .regex(/^[a-z][a-z0-9-]{0,40}$/, 'expected a short name made of lowercase letters, digits and hyphens');
 const line = z.string().trim().min(1).max(400);
 
 /** Wraps the schema of a field that is passed through to the generated scenario. */
@@ -43,15 +43,15 @@ function fieldsRead(as: Reading) {
    * A step that answers a question correctly. The correct choice is known only after a bug has been selected.
    */
   const answer = z.strictObject({ answer: id, at, after, when, within });
-  const steps = as(z.array(z.union([press, answer, stepSchema])).min(1, 'at least one step'));
+  const steps = as(z.array(z.union([press, answer, stepSchema])).min(1, 'at least one step is required'));
   return z.strictObject({
-    format: z.literal('quorum-lab/exercise', 'an exercise begins with "format: quorum-lab/exercise"'),
-    version: z.literal(1, 'this version of Quorum Lab reads exercises of version 1'),
+    format: z.literal('quorum-lab/exercise', 'an exercise must start with "format: quorum-lab/exercise"'),
+    version: z.literal(1, 'this version of Quorum Lab supports only version 1 exercises'),
     title: z.string().trim().min(1).max(80),
     group: z.string().trim().min(1).max(40).default('Exercises'),
     /** The exercise's position in the course. */
     order: z.int().min(1).max(999).default(999),
-    minutes: z.int(withLimits('whole minutes')).min(1).max(60),
+    minutes: z.int(withLimits('a whole number of minutes')).min(1).max(60),
     /** The idea that the exercise teaches, in one sentence. It gives away the answers. */
     goal: line,
     /** The common misconception that the exercise corrects. */
@@ -75,7 +75,7 @@ function fieldsRead(as: Reading) {
     bugs: z
       .array(
         z.strictObject({
-          bug: z.enum(PLANTED_BUGS, `a planted bug is one of ${PLANTED_BUGS.join(', ')}`),
+          bug: z.enum(PLANTED_BUGS, `the planted bug must be one of ${PLANTED_BUGS.join(', ')}`),
           /** The first event that breaks a rule. */
           culprit: culpritForm,
           /** The final hint, which says where to look. */
@@ -83,13 +83,13 @@ function fieldsRead(as: Reading) {
           explain: z.string().trim().min(1).max(1_000),
         }),
       )
-      .min(2, 'at least two: with one there is nothing to find')
+      .min(2, 'list at least two bugs, so that there is something to identify')
       .max(20)
       .optional(),
     /** Shows the nodes' logs below the cluster, for exercises that are about the logs. */
-    logs: z.boolean('true or false').default(false),
+    logs: z.boolean('expected true or false').default(false),
     /** The actions that the student may use. Other actions are rejected. */
-    tools: z.array(z.enum(ACTS, `a tool is one of ${ACTS.join(', ')}`)).default([]),
+    tools: z.array(z.enum(ACTS, `the tool must be one of ${ACTS.join(', ')}`)).default([]),
     /** Buttons that run predefined steps, so that students do not have to type commands. */
     offers: z
       .record(
@@ -130,7 +130,7 @@ function fieldsRead(as: Reading) {
             .max(6),
         }),
       )
-      .max(1, 'one question')
+      .max(1, 'an exercise can have at most one question')
       .default([]),
     /** The objectives, in order. Each one starts when the previous one is met. */
     objectives: z
@@ -142,7 +142,7 @@ function fieldsRead(as: Reading) {
           /** Messages to show for common mistakes. */
           misses: z.array(z.strictObject({ when: wantedForm, say: line })).default([]),
           /** Marks an optional objective for students who finish early. */
-          bonus: z.boolean('true or false').default(false),
+          bonus: z.boolean('expected true or false').default(false),
           /** The explanation shown when a bonus objective is met. */
           explain: line.optional(),
         }),
@@ -171,7 +171,7 @@ export const exerciseSchema = exerciseFields.superRefine((exercise, context) => 
     context.addIssue({ code: 'custom', path, message });
   };
   if ((exercise.setup === undefined) === (exercise.bugs === undefined))
-    return say([], 'an exercise has either a setup or bugs, one of which is drawn');
+    return say([], 'an exercise must have exactly one of "setup" and "bugs"');
   for (const { path, message } of [...unknownNames(exercise), ...flawsOfBonus(exercise)]) say(path, message);
   const lists = [
     ['solution', exercise.solution],
@@ -204,29 +204,29 @@ function* flawsOfBonus({ objectives, further }: ExerciseFields): Generator<Flaw>
   if (first === 0)
     yield {
       path: ['objectives', 0, 'bonus'],
-      message: 'the first objective cannot be a bonus: nothing would solve the exercise',
+      message: 'the first objective cannot be a bonus; at least one must be required',
     };
   for (const [at, { bonus, explain }] of objectives.entries())
     if (bonus !== (explain !== undefined))
       yield {
         path: ['objectives', at],
-        message: 'a bonus, and nothing else, has "explain": what one knows once it is met',
+        message: '"explain" is required for a bonus objective and not allowed for other objectives',
       };
   const late = objectives.findIndex(({ bonus }, at) => first >= 0 && at > first && !bonus);
   if (late > 0)
     yield {
       path: ['objectives', late],
-      message: 'a bonus comes after every objective that solves the exercise',
+      message: 'bonus objectives must come after all required objectives',
     };
   if (first >= 0 && further === undefined)
     yield {
       path: ['objectives', first, 'bonus'],
-      message: 'a bonus needs "further": the steps after the solution that meet it',
+      message: 'a bonus objective requires "further", the steps that meet it after the solution',
     };
   if (first < 0 && further !== undefined)
     yield {
       path: ['further'],
-      message: 'no objective is a bonus, so nothing is to be done after the solution',
+      message: '"further" requires a bonus objective',
     };
 }
 
@@ -234,7 +234,7 @@ function* flawsOfBonus({ objectives, further }: ExerciseFields): Generator<Flaw>
 function* unknownNames({ objectives, offers, questions, decoys, bugs }: ExerciseFields): Generator<Flaw> {
   const ids = objectives.map((one) => one.id);
   const noObjective = (name: string): string =>
-    `there is no objective "${name}"; there are ${ids.join(', ')}`;
+    `unknown objective "${name}"; defined objectives: ${ids.join(', ')}`;
   for (const [at, { unmet }] of decoys.entries())
     for (const one of unmet)
       if (!ids.includes(one)) yield { path: ['decoys', at, 'unmet'], message: noObjective(one) };
@@ -262,7 +262,7 @@ function* unknownNames({ objectives, offers, questions, decoys, bugs }: Exercise
         if (name !== undefined && offers[name] === undefined)
           yield {
             path: ['objectives', at, 'moments', place],
-            message: `"${name}" is no act and no offer; there are ${[...acts, ...Object.keys(offers)].join(', ')}`,
+            message: `"${name}" is neither an action nor an offer; valid names: ${[...acts, ...Object.keys(offers)].join(', ')}`,
           };
     }
 }
@@ -329,5 +329,7 @@ export function shippedExercise(name: string): Exercise {
   const all = shippedExercises();
   const found = all.find((one) => one.id === name);
   if (found !== undefined) return found;
-  throw new FileError(`There is no exercise "${name}"; there are ${all.map((one) => one.id).join(', ')}.`);
+  throw new FileError(
+    `Unknown exercise "${name}". Available exercises: ${all.map((one) => one.id).join(', ')}.`,
+  );
 }

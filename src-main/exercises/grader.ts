@@ -94,7 +94,10 @@ export class Grader {
     const never = this.#solved === undefined ? this.#exercise.never : [];
     const broken = never.find((one) => this.#attempt.holds(one, this.#handedOver ?? this.#since));
     if (broken !== undefined) {
-      this.#failed = { ...placeOf(event), reason: `“${broken.sentence}” must not come about. Begin again.` };
+      this.#failed = {
+        ...placeOf(event),
+        reason: `This exercise fails if ${this.#describe(broken)}. Click “Restart exercise” to try again.`,
+      };
       return;
     }
     const done = event.kind === 'operator' ? (inPanel ?? doneBy(event, offers)) : undefined;
@@ -150,9 +153,9 @@ export class Grader {
   /** Explains why an objective is not met yet: what comes next, and the current state of the cluster. */
   #reason(place: number): string {
     if (this.#handedOver === undefined) return 'The cluster is being prepared.';
-    if (this.#isForked) return 'This run went on from another one, and counts for no exercise.';
-    if (this.#isIncomplete) return 'Part of the recording is missing, so nobody can tell.';
-    if (place > this.#met.length) return 'The objective before comes first.';
+    if (this.#isForked) return 'This run is a fork, so it does not count as an attempt.';
+    if (this.#isIncomplete) return 'Part of the recording is missing, so this attempt cannot be graded.';
+    if (place > this.#met.length) return 'Complete the previous objective first.';
     const objective = this.#exercise.objectives[place];
     const moment = this.#moment;
     if (objective === undefined || moment === undefined) return '';
@@ -160,7 +163,7 @@ export class Grader {
     if (looksFor !== undefined) return `${this.#lapse} ${looksFor}`.trim();
     const miss = objective.misses.find(({ when }) => this.#attempt.holds(when, this.#since));
     const next = awaitedWords(moment, this.#exercise, this.#attempt.named);
-    const stands = miss?.say ?? standingWords(this.#attempt.state);
+    const stands = miss?.say ?? standingWords(this.#attempt.state, this.#exercise);
     return [this.#lapse, next, stands].filter((part) => part !== '').join(' ');
   }
 
@@ -215,7 +218,7 @@ export class Grader {
   #answer({ question, choice }: Fields): Done | undefined {
     const isRight = this.#questions.answer(question, choice);
     if (isRight === true) return doneInPanel('answer');
-    if (isRight === false) this.#lapse = 'That is not it.';
+    if (isRight === false) this.#lapse = 'That is not correct.';
     return undefined;
   }
 
@@ -226,7 +229,7 @@ export class Grader {
     const isRight = event === undefined ? this.#played !== null : [event, of].includes(culprit.of);
     if (isRight) return { ...doneInPanel('point'), place: culprit };
     const [node = 'That node'] = String(event).split('/');
-    this.#lapse = `Not this one: ${node} followed the rules there, as far as it could know. Try the finding’s other events, and their causes.`;
+    this.#lapse = `Not this event: ${node} followed the rules, given what it knew. Try the finding’s other events and their causes.`;
     return undefined;
   }
 
@@ -250,7 +253,7 @@ export class Grader {
       const node = done && nodeWanted(did, done, leaderBefore);
       if (done === undefined || node === undefined) return false;
       if (!isMeanwhile) {
-        this.#lapse = `That was done while it was not so that “${meanwhile?.sentence ?? ''}”.`;
+        this.#lapse = `That only counts while ${this.#describe(meanwhile)}.`;
         return false;
       }
       if (as !== undefined && node !== null) this.#attempt.named.set(as, node);
@@ -262,7 +265,7 @@ export class Grader {
       return false;
     }
     if (!isMeanwhile) {
-      this.#again(placeOf(event), `It is no longer so that “${meanwhile?.sentence ?? ''}”.`);
+      this.#again(placeOf(event), `It is no longer true that ${this.#describe(meanwhile)}.`);
       return false;
     }
     if (none !== undefined) {
@@ -301,7 +304,7 @@ export class Grader {
     if (goneOnTo !== this.#place) return;
     if (before.at > this.#at) this.#met.pop();
     [this.#at, this.#begun, this.#since] = [before.at, before.begun, before.since];
-    this.#lapse = `That was refused: ${event.refused ?? ''}`;
+    this.#lapse = `That action was rejected: ${event.refused ?? ''}`;
   }
 
   /**

@@ -7,17 +7,16 @@ import { exerciseForm } from './exercise.ts';
 export function exerciseJsonSchema(): object {
   return {
     ...jsonSchemaOf(exerciseForm),
-    title: 'An exercise of Quorum Lab',
+    title: 'Quorum Lab exercise',
     description:
-      'A prepared cluster, what is to be brought about in it, and the proof that it can be done; resources/docs/writing-exercises.md explains every word.',
+      'A prepared cluster, the objectives to achieve in it, and a solution. See resources/docs/writing-exercises.md for every field.',
   };
 }
 
 export function packJsonSchema(): object {
   return {
     ...jsonSchemaOf(packForm),
-    title: 'A pack of exercises for Quorum Lab',
-    description:
-      'The exercises of a workshop in their order; resources/docs/teaching.md explains every word.',
+    title: 'Quorum Lab exercise pack',
+    description: 'The ordered exercises of a workshop. See resources/docs/teaching.md for every field.',
   };
 }

@@ -113,7 +113,7 @@ class Performance {
     );
     if (ready !== undefined || this.#isOver) return;
     const isLed = !nobodyLeads(this.#cluster.protocol);
-    const missing = awaitLeader && isLed ? 'No leader was elected' : 'Not all nodes were up';
+    const missing = awaitLeader && isLed ? 'No leader was elected' : 'Not all nodes started';
     throw new ScenarioFailed(`${missing} within ${FIRST_LEADER_MS_MAX / 1000} s of the start.`);
   }
 
@@ -215,9 +215,9 @@ class Performance {
     const isWanted =
       step.refused === 'expected' || refusal?.toLowerCase().includes(step.refused.toLowerCase()) === true;
     this.#take({
-      text: `${describeStep(step)} is refused${step.refused === 'expected' ? '' : `: "${step.refused}"`}`,
+      text: `${describeStep(step)} is rejected${step.refused === 'expected' ? '' : `: "${step.refused}"`}`,
       met: refusal !== undefined && isWanted,
-      measured: refusal ?? 'it was not',
+      measured: refusal ?? 'it was accepted',
     });
   }
 

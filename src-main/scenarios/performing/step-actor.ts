@@ -113,7 +113,7 @@ export class StepActor {
       signal,
     );
     if (come === undefined && signal?.aborted !== true)
-      throw new NotDone(`"${condition.sentence}" did not come about within ${msMax / 1000} s.`);
+      throw new NotDone(`Timed out after ${msMax / 1000} s waiting ${describeWait(condition)}.`);
   }
 
   /** Executes a step. Rejects with `Refused` or `NotDone` and a user-facing message. */
@@ -240,7 +240,7 @@ export class StepActor {
       msMax,
       this.#play.signal,
     );
-    if (seen === undefined) throw new NotDone(`It did not come about within ${msMax / 1000} s.`);
+    if (seen === undefined) throw new NotDone(`Timed out after ${msMax / 1000} s.`);
   }
 
   get #ending(): { signal?: AbortSignal } {

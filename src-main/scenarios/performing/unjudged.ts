@@ -7,7 +7,7 @@ import { describeStep, fieldInWords } from './describe-step.ts';
 import type { MetExpectation } from './met.ts';
 
 export function unjudged(text: string): MetExpectation {
-  return { text, met: false, measured: 'not judged: the run was ended before', judged: false };
+  return { text, met: false, measured: 'not evaluated: the run was stopped first', judged: false };
 }
 
 /**
@@ -41,7 +41,7 @@ function ofStep(
   if (judged.has(step)) return [...expected, ...within];
   const isRefused = refused !== undefined && refused !== 'allowed';
   const own = isRefused
-    ? [`${describeStep(step)} is refused`]
+    ? [`${describeStep(step)} is rejected`]
     : looksAtAnswer(step)
       ? [describeStep(step)]
       : [];
