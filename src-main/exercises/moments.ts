@@ -1,4 +1,4 @@
-/** What an objective waits for, one moment after the other: what somebody did, and what came about. */
+/** The schema for moments: the ordered actions and conditions that make up an objective. */
 import { z } from 'zod';
 import { withLimits } from '../trace/model/limit-words.ts';
 import {
@@ -10,24 +10,27 @@ import {
 import { durationSchema } from '../scenarios/language/durations.ts';
 import { boundName } from '../scenarios/language/names.ts';
 
-/** How an operation stands that a button began. */
+/** The status of an operation that a button started. */
 export type OfferStanding = 'open' | 'acknowledged' | 'failed';
 export type ExerciseCondition =
   | Condition
   | { readonly kind: 'offer'; readonly offer: string; readonly standing: OfferStanding }
-  /** A read that a button began was answered with this value. */
+  /** A read that a button started returned this value. */
   | { readonly kind: 'offer-gives'; readonly offer: string; readonly value: string }
-  /** Somebody waits for an answer. Every answer ends the stretch, so `for` says how long there was none. */
+  /**
+   * A client is waiting for a reply. Every acknowledgement resets the condition, so `for` measures the time
+   * without one.
+   */
   | { readonly kind: 'unanswered' }
-  /** Somebody did not vote for this node, because its log is behind. */
+  /** A node rejected this node's vote request because this node's log is behind. */
   | { readonly kind: 'refused-for-log'; readonly node: string }
-  /** Everybody has voted in the newest term, and nobody has a majority. */
+  /** Every running node has voted in the latest term, and no candidate has a majority. */
   | { readonly kind: 'split-vote' }
-  /** Its process ended by itself, and said why. */
+  /** The node's process exited with an error. */
   | { readonly kind: 'refuses-to-start'; readonly node: string }
-  /** Of several that an exercise has, this one was drawn. */
+  /** This bug was selected from the exercise's list of bugs. */
   | { readonly kind: 'planted'; readonly bug: string };
-/** A condition with its sentence. */
+/** A parsed exercise condition together with its source phrase. */
 export type Wanted = ExerciseCondition & { readonly sentence: string };
 
 const STANDINGS = { 'is open': 'open', 'is acknowledged': 'acknowledged', 'has failed': 'failed' } as const;
@@ -63,7 +66,7 @@ export const wantedForm = conditionText.transform((given, context): Wanted => {
   return z.NEVER;
 });
 
-/** Acts that can be done with the mouse: the same words are the tools of an exercise. */
+/** The actions that a student can perform with the mouse. An exercise's `tools` use the same names. */
 export const ACTS = [
   'kill',
   'restart',
@@ -83,7 +86,10 @@ export const ACTS = [
 ] as const;
 export type Act = (typeof ACTS)[number];
 
-/** What is done above the view and not to the cluster; it counts where it is right: the event that should not have been, and the answer. */
+/**
+ * Actions in the exercise panel: submitting an event and answering the question. They count only if they are
+ * correct.
+ */
 export const IN_PANEL = ['point', 'answer'] as const;
 export type InPanel = (typeof IN_PANEL)[number];
 
@@ -106,16 +112,16 @@ export const momentForm = z
   .strictObject({
     did: didForm.optional(),
     when: wantedForm.optional(),
-    /** So long passes without it. */
+    /** A condition that must stay false for the duration `for`. */
     none: wantedForm.optional(),
-    /** It stays so for so long. */
+    /** How long the condition must hold. */
     for: durationSchema.optional(),
-    /** After the moment before; later it does not count. */
+    /** The deadline, measured from the previous moment. */
     within: durationSchema.optional(),
     times: z.int(withLimits('a number of times')).min(1).max(100).optional(),
-    /** This stands from the moment before until this one. */
+    /** A condition that must hold from the previous moment until this one. */
     while: wantedForm.optional(),
-    /** A name for the node that it is about. */
+    /** An alias for the node that the action targets. */
     as: boundName.optional(),
   })
   .refine(({ did, when, none }) => [did, when, none].filter((one) => one !== undefined).length === 1, {

@@ -1,4 +1,7 @@
-/** Plays an exercise on real processes or in the simulation, records it like any other run, and grades the trace. */
+/**
+ * Runs a scripted attempt at an exercise on real processes or in the simulation, records it like any other
+ * run, and grades the trace.
+ */
 import path from 'node:path';
 import { makeScratch } from '../runtime/scratch.ts';
 import { runHeader } from '../scenarios/header.ts';
@@ -15,7 +18,7 @@ interface Place {
   readonly folder: string;
   readonly traceFile: string;
   started(): void;
-  /** @param failure why the run gave no result */
+  /** @param failure The reason why the run produced no result, if any. */
   cleanUp(failure?: string): void;
 }
 
@@ -32,7 +35,9 @@ export interface PlayedRun extends Played {
   readonly trace: string;
 }
 
-/** This is what `exercise run` does, and what `exercise check` does with the solution. */
+/**
+ * Records and grades one scripted attempt. Used by `exercise run`, and by `exercise check` for the solution.
+ */
 export async function playRecorded(exercise: Exercise, part: Part, how: PlayOptions): Promise<PlayedRun> {
   const { engine, seed, signal } = how;
   const plan = planOf(exercise, part, seed, engine);
@@ -59,7 +64,7 @@ export async function playRecorded(exercise: Exercise, part: Part, how: PlayOpti
   }
 }
 
-/** A player that records each run in a scratch folder and deletes it afterwards. */
+/** Returns a player that records each run in a scratch folder and deletes it afterwards. */
 export function recordingPlayer(engine: Engine): Player {
   const place = (): Place => {
     const { folder, remove } = makeScratch('exercise');
@@ -69,7 +74,10 @@ export function recordingPlayer(engine: Engine): Player {
   return (exercise, part, seed) => playRecorded(exercise, part, { engine, seed, place });
 }
 
-/** The run is over and the lab has just written this trace, so it needs no separate reader process. */
+/**
+ * Grades the trace in this process. The lab has just written it, so it is trusted and needs no separate
+ * reader process.
+ */
 async function readOwnTrace(exercise: Exercise, file: string): Promise<GradedReading> {
   const trace = openTrace(file);
   try {

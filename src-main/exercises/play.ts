@@ -1,4 +1,4 @@
-/** Lets the lab do an exercise in place of a person, in virtual time, and grades what it did. */
+/** Runs scripted attempts at an exercise in virtual time and grades them. */
 import { invariant } from '../consensus/invariant.ts';
 import type { ProtocolId } from '../consensus/protocols.ts';
 import { assertRunsHere, beginningOf } from '../scenarios/beginning.ts';
@@ -13,7 +13,7 @@ import { playOf } from './exercise-scenario.ts';
 import { Grader } from './grader.ts';
 import type { Graded } from './model/graded.ts';
 
-/** Steps, and what they are called. */
+/** A named list of steps to run in place of a student. */
 export interface Part {
   readonly name: string;
   readonly steps: readonly unknown[];
@@ -21,18 +21,23 @@ export interface Part {
 
 export const SOLUTION = 'solution';
 export const NOTHING = 'nothing';
-/** The solution, and then what meets the bonus. */
+/** The name of the script that runs the solution and then the bonus steps. */
 export const BONUS = 'bonus';
 
-/** Who watches real processes wants to see the end of it. */
+/**
+ * How long the do-nothing script waits on real processes. It is short because the user waits in real time.
+ */
 const IDLE_ON_PROCESSES = '10s';
 
-/** Undefined where the exercise has no bonus. */
+/** Returns the script that also meets the bonus, or undefined if the exercise has no bonus. */
 export function bonusPart(exercise: Exercise): Part | undefined {
   return exercise.further === undefined ? undefined : { name: BONUS, steps: furtherPlay(exercise) };
 }
 
-/** The solution; nobody touching anything, in virtual time for twice as long as it may take; and every decoy. */
+/**
+ * Returns the scripts to test: the solution, a script that does nothing (in virtual time, for twice the
+ * exercise's duration), and every decoy.
+ */
 export function partsOf({ minutes, solution, decoys }: Exercise, engine: Engine): [Part, Part, ...Part[]] {
   const idle = engine === 'process' ? IDLE_ON_PROCESSES : `${minutes * 2}m`;
   return [
@@ -43,19 +48,23 @@ export function partsOf({ minutes, solution, decoys }: Exercise, engine: Engine)
 }
 
 export interface Played extends Graded {
-  /** The step that could not be done, and why. */
+  /** Describes the step that failed and why. Null if no step failed. */
   readonly failure: string | null;
 }
 
-/** Plays it on a new cluster, by this seed. */
+/** Runs a script on a new cluster with the given seed, and grades it. */
 export type Player = (exercise: Exercise, part: Part, seed: number) => Promise<Played>;
 
-/** What a run of a part is made from, whether or not it is recorded. */
+/** The inputs for running a script, with or without recording. */
 export type PlayPlan = Pick<StagedPlan, 'scenario' | 'options' | 'seed' | 'bug'> & {
   readonly protocol: ProtocolId;
 };
 
-/** @throws FileError if the exercise cannot run on this engine */
+/**
+ * Builds the plan for running a script.
+ *
+ * @throws FileError if the exercise cannot run on this engine.
+ */
 export function planOf(exercise: Exercise, { name, steps }: Part, seed: number, engine: Engine): PlayPlan {
   if (engine === 'simulation' && !exercise.engines.includes(engine))
     throw new FileError(
@@ -67,7 +76,11 @@ export function planOf(exercise: Exercise, { name, steps }: Part, seed: number, 
   return { scenario, protocol, options, seed, ...(scenario.bug === undefined ? {} : { bug: scenario.bug }) };
 }
 
-/** @param failure the step that could not be done, and why */
+/**
+ * Combines the grade with any failure. A solution also fails if it uses a button that was not available.
+ *
+ * @param failure Describes the step that failed and why.
+ */
 export function playedOf(
   { graded, untimely }: Pick<Grader, 'graded' | 'untimely'>,
   { name }: Part,
@@ -81,8 +94,9 @@ export function playedOf(
 }
 
 /**
- * Plays in the simulation without writing a trace, which is several times faster. The result equals that of `playRecorded`: the plan is the
- * same, the grader skips the events that the query `changes` leaves out, and the simulation emits events in the order of a trace.
+ * Runs a script in the simulation without writing a trace, which is several times faster. The result equals
+ * that of `playRecorded`: the plan is the same, the grader skips the events that the `changes` query omits,
+ * and the simulation emits events in trace order.
  */
 export const playSimulated: Player = async (exercise, part, seed) => {
   const plan = planOf(exercise, part, seed, 'simulation');

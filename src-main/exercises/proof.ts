@@ -1,4 +1,7 @@
-/** Proves an exercise: it can be solved, not by itself nor by what must not be enough, and every act of its solution is needed. */
+/**
+ * Verifies an exercise: the solution solves it, doing nothing and the decoys do not, and every action in the
+ * solution is necessary.
+ */
 import type { Engine } from '../scenarios/judge.ts';
 import type { Exercise } from './exercise.ts';
 import type { GradedObjective } from './model/graded.ts';
@@ -10,24 +13,25 @@ export interface Proof {
   readonly ok: boolean;
   readonly solution: { readonly runs: number; readonly solved: number; readonly seconds: number };
   readonly nothing: { readonly runs: number; readonly met: readonly string[] };
-  /** How often the bonus was met by who went on after the solution; null where there is none. */
+  /** How often the bonus steps met the bonus. Null if the exercise has no bonus. */
   readonly bonus: { readonly runs: number; readonly met: number } | null;
   readonly decoys: readonly {
     readonly name: string;
     readonly ok: boolean;
     readonly met: readonly string[];
   }[];
-  /** Acts without which the solution solves the exercise all the same. */
+  /** Actions that can be removed from the solution without making it fail. */
   readonly needless: readonly string[];
   readonly problems: readonly string[];
 }
 
-/** What only tells, or looks. */
+/** Step fields that only annotate or observe. */
 const NO_ACTS = ['say', 'wait', 'expect', 'let'];
 
 /**
- * The solution is always recorded and graded from its trace, as by `exercise run`. On processes, so are the decoys and the bonus. All other
- * runs are simulated without a trace, if the exercise supports the simulation.
+ * Verifies an exercise with the given seeds. The solution is always recorded and graded from its trace, as in
+ * `exercise run`. On real processes, so are the decoys and the bonus. All other runs are simulated without a
+ * trace, if the exercise supports the simulation.
  */
 export async function prove(
   exercise: Exercise,
@@ -35,7 +39,7 @@ export async function prove(
   engine: Engine = 'simulation',
 ): Promise<Proof> {
   const problems: string[] = [];
-  /** Objectives that some attempt did not meet. */
+  /** Objectives that at least one attempt did not meet. */
   const left = new Set<string>();
   const gradeWith =
     (player: Player): Grade =>
@@ -62,7 +66,7 @@ export async function prove(
     }
     if (failure !== null) problems.push(`The solution stops with seed ${seed}: ${failure}`);
   }
-  // Long runs in which nothing happens are much alike.
+  // Idle runs are long and vary little, so a quarter of the seeds is enough.
   const calm = seeds.slice(0, Math.ceil(seeds.length / 4));
   const { met: metByNobody } = await metWith(nothing, calm, gradeSimulated);
   if (metByNobody.length > 0) problems.push(`Met while nobody did anything: ${metByNobody.join(', ')}.`);
@@ -71,7 +75,7 @@ export async function prove(
     const { met, failure } = await metWith(others[at] ?? nothing, seeds, grade);
     const wrongly = met.filter((id) => unmet.includes(id));
     if (wrongly.length > 0) problems.push(`“${name}” is enough for ${wrongly.join(', ')}.`);
-    // What stops half-way proves nothing.
+    // A decoy that fails partway through proves nothing.
     if (failure !== null) problems.push(`“${name}” stops: ${failure}`);
     decoys.push({ name, ok: wrongly.length === 0 && failure === null, met });
   }
@@ -108,7 +112,7 @@ type Grade = (part: Part, seed: number) => Promise<Played>;
 const allOf = ({ objectives, bonus }: Played): GradedObjective[] => [...objectives, ...bonus];
 const hasBonus = ({ bonus }: Played): boolean => bonus.every(({ verdict }) => verdict === 'met');
 
-/** Objectives that it met on any seed, and why it first came to no end. */
+/** Returns the objectives that a script met with any seed, and its first failure. */
 async function metWith(
   part: Part,
   seeds: readonly number[],
@@ -125,8 +129,10 @@ async function metWith(
 }
 
 /**
- * One seed with which it fails shows that an act is needed: chance may do it on others.
- * @param from the place of the first step in question
+ * Returns the steps that can be removed without failing. A step is necessary if the script fails without it
+ * for any one seed, since other seeds may succeed by chance.
+ *
+ * @param from The index of the first step to test.
  */
 async function needlessActs(
   part: Part,
@@ -158,7 +164,7 @@ async function isAlwaysDone(
     try {
       if (!isDone(await grade(part, seed))) return false;
     } catch (error) {
-      // What is healed by its name, or called, is not there.
+      // Removing the step made the scenario invalid, for example because a later step refers to its name.
       if (error instanceof Error && error.name === 'ZodError') return false;
       throw error;
     }

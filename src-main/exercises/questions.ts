@@ -1,4 +1,4 @@
-/** Questions of an exercise: what somebody guessed, and what came about. */
+/** Tracks an exercise's questions: the student's answers and the correct choices. */
 import type { Since } from '../scenarios/performing/conditions.ts';
 import type { Nanoseconds } from '../trace/model/events.ts';
 import type { Attempt } from './attempt.ts';
@@ -10,20 +10,23 @@ type Choice = Question['choices'][number];
 
 export class Questions {
   readonly #asked: readonly Question[];
-  /** In their order. */
+  /** The answers given to each question, in order. */
   readonly #answers = new Map<string, number[]>();
   readonly #truths = new Map<string, number>();
-  /** Since when what a choice says is so without a break. */
+  /** The time since which each choice's condition has held continuously. */
   readonly #heldNs = new Map<Choice, Nanoseconds>();
   readonly #isMet: (objective: string) => boolean;
 
-  /** @param isMet of an objective, after which a question may be asked */
+  /** @param isMet Reports whether an objective is met, which can unlock a question. */
   constructor({ questions }: Pick<Exercise, 'questions'>, isMet: (objective: string) => boolean) {
     this.#asked = questions;
     this.#isMet = isMet;
   }
 
-  /** @returns whether it is right, of a question that is asked until the answer is; undefined for anything else */
+  /**
+   * Records an answer. For a question that repeats until it is answered correctly, returns whether the answer
+   * is correct. Otherwise returns undefined.
+   */
   answer(question: unknown, choice: unknown): boolean | undefined {
     const asked = this.#asked.find(({ id }) => id === question);
     if (asked === undefined || typeof choice !== 'number' || asked.choices[choice - 1] === undefined)
@@ -47,7 +50,7 @@ export class Questions {
     this.passTo(atNs);
   }
 
-  /** What was so for long enough by now has come about. */
+  /** Advances time. The first choice whose condition has held for long enough becomes the correct one. */
   passTo(atNs: Nanoseconds): void {
     if (this.#heldNs.size === 0) return;
     for (const { id, choices } of this.#asked) {
@@ -66,20 +69,23 @@ export class Questions {
     return this.#asked.map((question) => {
       const { id, after } = question;
       const answers = this.#answersTo(question);
-      // The first guess is kept.
+      // Only the first answer is graded.
       const [answer = null] = answers;
       const isOpen = this.#isOpen(question);
       const truth = this.#truths.get(id) ?? null;
       return {
         ...{ id, answer, answers: answers.length, isOpen },
-        // Who is still to find it out is not told.
+        // Hide the correct choice while the student still has to find it.
         truth: after !== undefined && !this.#isFound(question) ? null : truth,
         right: answer === null || truth === null ? null : answer === truth,
       };
     });
   }
 
-  /** A guess is taken once. What is to be found out is asked until it is. */
+  /**
+   * True if the question accepts an answer. A prediction is asked once; a question with `after` is asked
+   * until it is answered correctly.
+   */
   #isOpen(question: Question): boolean {
     if (question.after === undefined) return this.#answersTo(question).length === 0;
     return this.#isMet(question.after) && !this.#isFound(question);

@@ -1,6 +1,6 @@
 /**
- * The sentences that `lab trace events` printed when `culprit:` could only be a phrase. Exercise files contain the beginnings of these
- * sentences, so this copy must not change when the lab's texts are reworded.
+ * The sentences that `quorum-lab trace events` printed when `culprit:` could only be a phrase. Exercise files
+ * contain prefixes of these sentences, so this copy must not change when the lab's texts are reworded.
  */
 import { isJoint } from '../consensus/members.ts';
 import type { Configuration } from '../consensus/replica.ts';
@@ -9,13 +9,16 @@ import type { TraceEvent } from '../trace/model/events.ts';
 type EventOf<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { kind: Kind }>;
 
 export interface ReleasedSentence {
-  /** The part that follows from the event's fields. */
+  /** The part that is generated from the event's fields. */
   readonly head: string;
-  /** The free text that followed, such as the reason. It is worded as by the version that recorded the event. */
+  /**
+   * The free text that followed, such as the reason. Its wording depends on the version that recorded the
+   * event.
+   */
   readonly tail?: string;
 }
 
-/** Covers the kinds of events that the grader reads. */
+/** Returns the frozen description of an event. Covers the event kinds that the grader reads. */
 export function releasedSentence(event: TraceEvent): ReleasedSentence {
   const sentence = ofLog(event) ?? ofElection(event) ?? ofNode(event) ?? ofLab(event);
   return typeof sentence === 'string' ? { head: sentence } : sentence;
@@ -244,7 +247,7 @@ function ofExit({ node, reason, signal, code, error }: EventOf<'process-exited'>
   return error === undefined ? head : because(head, error);
 }
 
-/** The kind of a command and its arguments: `kill n1`. */
+/** Formats a command's kind and arguments, such as `kill n1`. */
 function commandOf(command: object): string {
   const { kind, node, key, value } = command as Readonly<Record<string, unknown>>;
   return (key === undefined ? [kind, node] : [kind, key, value])

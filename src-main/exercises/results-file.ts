@@ -1,4 +1,7 @@
-/** What a student hands in: every attempt at an exercise as the lab graded it, and nothing about the person or the machine. */
+/**
+ * The results file that a student submits. It contains every graded attempt, a seat code and an optional
+ * name, and nothing else about the student or the machine.
+ */
 import { z } from 'zod';
 import { readYaml } from '../scenarios/yaml-file.ts';
 import type { GradedRun } from './model/graded.ts';
@@ -30,7 +33,7 @@ const gradedRun: z.ZodType<GradedRun> = z.object({
   beganNs: ms.nullable(),
   tookMs: ms.nullable(),
   objectives,
-  // Earlier labs had none.
+  // Files from earlier versions have no bonus objectives.
   bonus: objectives.default([]),
   questions: z
     .array(
@@ -58,7 +61,10 @@ const resultsSchema = z.strictObject({
   attempts: z.array(gradedRun).max(10_000),
 });
 
-/** `file` is only used in messages. Throws a `FileError` with line and column. */
+/**
+ * Parses a student's results file. `file` is used only in error messages. Throws a `FileError` with the line
+ * and column.
+ */
 export function readResults(file: string, text: string): Student {
   const { format: _, version: __, ...student } = readYaml(file, text, resultsSchema).value;
   return student;

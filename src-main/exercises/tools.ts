@@ -1,12 +1,12 @@
-/** What may be done in an exercise. */
+/** Decides which commands a student may use in an exercise. */
 import { actOf, offerDoneBy } from './acts.ts';
 import type { Exercise } from './exercise.ts';
 import type { Act } from './moments.ts';
 
-/** What only looks, or holds the picture still. */
+/** Commands that are always allowed, because they only read or pause the cluster. */
 const FREE: readonly string[] = ['stepping', 'step', 'stop-at-finding', 'get'];
 
-/** What a person presses for it. */
+/** The label of the button for each action. */
 const BUTTONS: Partial<Record<Act, string>> = {
   kill: 'Kill',
   restart: 'Restart',
@@ -19,12 +19,12 @@ const BUTTONS: Partial<Record<Act, string>> = {
   replace: 'Replace the disk',
 };
 
-/** Whether there is something to guess before anything may be done. */
+/** True if the exercise starts with a question that must be answered before any action. */
 function asksFirst({ questions }: Pick<Exercise, 'questions'>): boolean {
   return questions.some(({ after }) => after === undefined);
 }
 
-/** Why nothing may be done yet; undefined once the question is answered. */
+/** Returns a message if the opening question still has to be answered, and undefined otherwise. */
 export function reasonToGuess(
   exercise: Pick<Exercise, 'questions'>,
   { isAnswered }: Pick<Standing, 'isAnswered'>,
@@ -32,17 +32,17 @@ export function reasonToGuess(
   return !isAnswered && asksFirst(exercise) ? 'Answer the question first: a guess costs nothing.' : undefined;
 }
 
-/** How far an attempt has come. */
+/** The progress of an attempt. */
 export interface Standing {
-  /** The cluster is handed over. */
+  /** True once setup has finished and the student is in control. */
   readonly isReady: boolean;
-  /** The question that comes first is answered. */
+  /** True once the opening question has been answered. */
   readonly isAnswered: boolean;
-  /** The next objective that is to be met. */
+  /** The id of the current objective. */
   readonly objective: string | undefined;
 }
 
-/** Buttons whose time it is. */
+/** Returns the buttons that are available at this stage of the attempt. */
 export function offersNow(
   { offers }: Pick<Exercise, 'offers'>,
   { isReady, objective }: Pick<Standing, 'isReady' | 'objective'>,
@@ -54,7 +54,7 @@ export function offersNow(
   );
 }
 
-/** Why a command is refused, in a sentence; undefined where it is not. */
+/** Returns the reason why a command is not allowed, or undefined if it is allowed. */
 export function reasonAgainst(exercise: Exercise, command: object, standing: Standing): string | undefined {
   if (!standing.isReady) return 'The cluster is still being prepared.';
   const { tools } = exercise;

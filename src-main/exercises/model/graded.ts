@@ -1,4 +1,4 @@
-/** What is said of an attempt at an exercise. */
+/** Types for the grade of an exercise attempt. */
 import type { EventId, Nanoseconds } from '../../trace/model/events.ts';
 
 export type ObjectiveVerdict = 'met' | 'not-yet' | 'failed';
@@ -8,58 +8,63 @@ export interface GradedObjective {
   readonly text: string;
   readonly verdict: ObjectiveVerdict;
   readonly reason: string;
-  /** What decided, and when. */
+  /** The event that decided the verdict, and its time. */
   readonly event: EventId | null;
   readonly atNs: Nanoseconds | null;
 }
 
 export interface GradedQuestion {
   readonly id: string;
-  /** The place of the choice that was made first, from 1 on; null while there is none. */
+  /** The number of the first choice made, starting at 1. Null if the question is unanswered. */
   readonly answer: number | null;
-  /** How many were given. */
+  /** The number of answers given. */
   readonly answers: number;
-  /** It waits for an answer. */
+  /** True if the question is waiting for an answer. */
   readonly isOpen: boolean;
-  /** Of the one that came about. */
+  /** The number of the correct choice, once it is known and may be shown. */
   readonly truth: number | null;
   readonly right: boolean | null;
 }
 
-/** What came of pressing a button. */
+/** The result of clicking an exercise button. */
 export interface OfferAnswer {
-  /** A value that was read, or a word. */
+  /** The value that was read, or a short status such as "ok". */
   readonly text: string;
   readonly atNs: Nanoseconds;
 }
 
-/** What was needed besides the exercise itself. */
+/** The help that the student used. */
 export interface HelpTaken {
   readonly hints: number;
-  /** How long somebody waited for a person. */
+  /** The total time that the student spent waiting for a teacher. */
   readonly stuckMs: number;
   readonly isStuck: boolean;
 }
 
 export interface Graded {
   readonly exercise: string;
-  /** Which of its bugs, from 1 on; null where it has none to draw from, or before the hand-over. */
+  /**
+   * The number of the selected bug, starting at 1. Null if the exercise has no bugs or is still being set up.
+   */
   readonly drawn: number | null;
   readonly solved: boolean;
-  /** Which steps the lab did in place of a person: the solution, or another list of the file; null: none. */
+  /**
+   * The name of the script that ran in place of a student, such as the solution. Null for a student's own
+   * attempt.
+   */
   readonly played: string | null;
-  /** When the cluster was handed over; null before. */
+  /** The time at which the student took control. Null during setup. */
   readonly beganNs: Nanoseconds | null;
-  /** From the hand-over until everything was met; null before. */
+  /** The time from the end of setup until all required objectives were met. Null until then. */
   readonly tookMs: number | null;
   readonly objectives: readonly GradedObjective[];
-  /** Of objectives for who is early: it is solved without them. */
+  /** Optional objectives for students who finish early. */
   readonly bonus: readonly GradedObjective[];
   readonly questions: readonly GradedQuestion[];
   readonly help: HelpTaken;
 }
 
-/** An attempt, with the run that it is. */
+/** A graded attempt and the id of its run. */
 export interface GradedRun extends Graded {
   readonly runId: string;
 }

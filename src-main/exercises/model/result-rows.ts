@@ -1,9 +1,11 @@
-/** Results of a group: for each student and exercise what came of all attempts together. Pure. */
+/** Builds a group's results table, with one row per student and exercise that combines all attempts. */
 import { csvLine, type Cell } from '../../trace/model/csv.ts';
 import type { GradedObjective, GradedRun } from './graded.ts';
 import type { ObjectiveResult, ResultRow, Student } from './results.ts';
 
-/** One after the other: the exercises in the order of the first seat that did them. */
+/**
+ * Returns the rows sorted by student, with each student's exercises in the order they were first attempted.
+ */
 export function resultRows(students: readonly Student[]): ResultRow[] {
   return distinctStudents(students).flatMap((student) =>
     [...new Set(student.attempts.map(({ exercise }) => exercise))].map((exercise) =>
@@ -15,7 +17,10 @@ export function resultRows(students: readonly Student[]): ResultRow[] {
   );
 }
 
-/** What a teacher should check: seat codes that several students used, and runs that several seats submitted. */
+/**
+ * Returns warnings for the teacher: seat codes used by several students, and runs submitted from several
+ * seats.
+ */
 export function resultWarnings(students: readonly Student[]): string[] {
   return [...sharedSeats(students), ...sharedRuns(students)];
 }
@@ -65,7 +70,10 @@ function isNamed(student: Student): boolean {
   return nameKey(student) !== '';
 }
 
-/** Without a name the runs decide: a student's later file contains every run of the earlier one. */
+/**
+ * True if the file belongs to this student. Without a name, the runs decide: a student's later file contains
+ * every run of the earlier one.
+ */
 function isSameStudent(known: Student, file: Student): boolean {
   if (known.seat !== file.seat) return false;
   if (isNamed(file)) return nameKey(known) === nameKey(file);
@@ -74,14 +82,14 @@ function isSameStudent(known: Student, file: Student): boolean {
   return runs.size <= Math.max(known.attempts.length, file.attempts.length);
 }
 
-/** Of a run that is in both files, keeps the attempt that got further. */
+/** Merges two files. If a run is in both, keeps the attempt that got further. */
 function merged(known: Student, file: Student): Student {
   const runs = new Map<string, GradedRun>();
   for (const attempt of [...known.attempts, ...file.attempts]) {
     const before = runs.get(attempt.runId);
     if (before === undefined || isFurther(attempt, before)) runs.set(attempt.runId, attempt);
   }
-  // Run ids begin with their time.
+  // Run ids start with a timestamp, so this sorts by time.
   const attempts = [...runs.values()].sort((a, b) => (a.runId < b.runId ? -1 : 1));
   return { ...file, name: file.name || known.name, attempts };
 }
@@ -92,7 +100,7 @@ function rowOf({ seat, name, lab }: Student, attempts: readonly GradedRun[]): Re
     (found, one) => (found === undefined || isFurther(one, found) ? one : found),
     undefined,
   );
-  // Who has seen it once does not guess any more.
+  // Only the first answered attempt counts, since the student knows the answer afterwards.
   const guessed = own.find(({ questions }) => questions.some(({ answer }) => answer !== null));
   const [any] = attempts;
   const { exercise = '', objectives = [], bonus = [], runId = '' } = best ?? any ?? {};
@@ -115,7 +123,7 @@ function rowOf({ seat, name, lab }: Student, attempts: readonly GradedRun[]): Re
   };
 }
 
-/** The bonus comes after everything else. */
+/** Counts the objectives met, including bonus objectives, which always come last. */
 function metBy({ objectives, bonus }: GradedRun): number {
   return [...objectives, ...bonus].filter(({ verdict }) => verdict === 'met').length;
 }
@@ -128,7 +136,11 @@ const metIn = (results: readonly ObjectiveResult[]): number => results.filter(({
 const minutes = (ms: number): number => Math.round(ms / 6_000) / 10;
 const yes = (is: boolean): string => (is ? 'yes' : 'no');
 
-/** @param each a line an exercise, or a line an objective */
+/**
+ * Formats the results as CSV.
+ *
+ * @param each Whether to write one line per exercise or one per objective.
+ */
 export function resultsCsv(rows: readonly ResultRow[], each: 'exercise' | 'objective' = 'exercise'): string {
   const lines: Cell[][] =
     each === 'objective'
@@ -151,7 +163,7 @@ export function resultsCsv(rows: readonly ResultRow[], each: 'exercise' | 'objec
             ...[metIn(row.objectives), row.objectives.length],
             ...[row.asked, row.right, row.hints, row.shown, row.resets],
             ...[minutes(row.stuckMs), row.tookMs === null ? null : minutes(row.tookMs), row.runId],
-            // A number where there is something to be met.
+            // Leave the cell empty if the exercise has no bonus.
             row.bonus.length === 0 ? null : metIn(row.bonus),
           ]),
         ];

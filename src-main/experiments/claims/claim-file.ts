@@ -1,4 +1,7 @@
-/** Claim files: what the source document says, the experiments that put it to the test, and what their figures must be for it to hold. */
+/**
+ * The claim file format: a statement from an introductory article on Paxos and Raft, the experiments that
+ * test it, and the results required for it to hold.
+ */
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { stringify } from 'yaml';
@@ -24,24 +27,26 @@ const points = z.record(z.string(), z.union([z.string(), z.number(), z.boolean()
 const figureForm = z
   .strictObject({
     text: z.string().trim().min(1).max(120),
-    /** Which of the claim's experiments; the first one if absent. */
+    /** The name of the experiment to use. Defaults to the claim's first experiment. */
     of: z.string().optional(),
     measure: measureName,
-    /** Over the trials of a point. */
+    /** The statistic to compute over the trials of a grid point. */
     take: z.enum(['median', 'p10', 'p90', 'max', 'min', 'mean']).default('median'),
-    /** Instead: the share of trials, in per cent, whose value lies within these bounds. */
+    /** An alternative to `take`: the percentage of trials whose value is within these bounds. */
     shareWithin: bounds.optional(),
-    /** The measure's unit, if absent. */
+    /** Defaults to the measure's unit. */
     unit: z.string().max(30).optional(),
-    /** At the points with these values alone. */
+    /** Restricts the metric to grid points with these parameter values. */
     at: points.optional(),
-    /** How many times the figure at the point with these other values. */
+    /** Reports the ratio to the grid point that has these parameter values instead. */
     timesThat: points.optional(),
-    /** Instead of a figure a point, one over all: k where the figure grows as (parameter - less)^k. */
+    /**
+     * Reports one value for all grid points: the exponent k, where the metric grows as (parameter - less)^k.
+     */
     exponentOver: z.strictObject({ parameter: z.string(), less: z.number().default(0) }).optional(),
-    /** What the claim demands; a figure without it is only told. */
+    /** The value or range that the claim requires. Without it, the metric is only reported. */
     is: z.union([amount, bounds]).optional(),
-    /** Where it is not so, the claim holds only when this is so. */
+    /** If the requirement is missed, the verdict is "holds only when" with this condition. */
     elseOnlyWhen: z.string().max(300).optional(),
   })
   .refine(({ is, elseOnlyWhen }) => elseOnlyWhen === undefined || is !== undefined, {
@@ -63,10 +68,10 @@ export const claimFields = z.strictObject({
   where: text,
   how: text,
   waitsFor: text.optional(),
-  /** What was not measured: the claim holds only when this is so. */
+  /** A condition that the experiments do not test, but that the claim depends on. */
   onlyWhen: text.optional(),
   comment: text.optional(),
-  /** By name, in the language of experiments. */
+  /** The experiments by name, in the format of experiment files. */
   experiments: z
     .record(z.string().regex(/^[a-z][a-z0-9-]*$/, 'a name such as "slow-follower"'), partFields)
     .refine((parts) => Object.keys(parts).length > 0, 'at least one'),
@@ -76,7 +81,7 @@ export const claimFields = z.strictObject({
 export interface ClaimPart {
   readonly name: string;
   readonly experiment: Experiment;
-  /** The same as an experiment's file of its own. */
+  /** The experiment as the text of a standalone experiment file. */
   readonly text: string;
 }
 
@@ -88,7 +93,7 @@ export interface ClaimFile {
   readonly figures: readonly FigureForm[];
 }
 
-/** Throws {@link FileError} with file, line and column. */
+/** Reads a claim file. Throws {@link FileError} with the file, line and column. */
 export function readClaim(file: string): ClaimFile {
   const id = path.basename(file, '.yaml');
   const schema = claimFields.transform((fields, context): ClaimFile => {
@@ -112,7 +117,7 @@ export function claimFolder(): string {
   return path.join(experimentFolder(), 'claims');
 }
 
-/** Every claim that comes with the lab, in order of their names. */
+/** Returns all built-in claims, sorted by name. */
 export function claimFiles(): ClaimFile[] {
   return readdirSync(claimFolder())
     .filter((file) => file.endsWith('.yaml'))
@@ -120,7 +125,7 @@ export function claimFiles(): ClaimFile[] {
     .map((file) => readClaim(path.join(claimFolder(), file)));
 }
 
-/** Whether some of it cannot be simulated. */
+/** True if any of the claim's experiments cannot be simulated. */
 export function needsProcesses({ parts }: Pick<ClaimFile, 'parts'>): boolean {
   return parts.some(({ experiment }) =>
     experiment.points.some(({ scenario }) => !scenario.engines.includes('simulation')),
@@ -133,7 +138,7 @@ export function partOf({ parts, claim }: ClaimFile, { of }: Pick<FigureForm, 'of
   throw new FileError(`The claim ${claim.id} has no experiment "${of ?? ''}".`);
 }
 
-/** What can be seen before anything runs. */
+/** Validates that each metric refers to an existing experiment, measure and grid point. */
 function checkFigures(claimed: ClaimFile, context: z.RefinementCtx): void {
   for (const [at, figure] of claimed.figures.entries()) {
     const say = (field: string, message: string): void =>
@@ -177,7 +182,10 @@ export interface Demand {
   readonly atMost: number;
 }
 
-/** What must be so at a point, its parameters filled in; null where nothing must, a sentence where its parameters do not say. */
+/**
+ * Returns the bounds required at a grid point, with parameters substituted. Returns null if there is no
+ * requirement, or an error message if a parameter is invalid.
+ */
 export function demandAt(
   { is }: Pick<FigureForm, 'is'>,
   values: Readonly<Record<string, unknown>>,
@@ -192,7 +200,7 @@ export function demandAt(
   return 'this parameter is no number';
 }
 
-/** As a measure has it, for people. */
+/** Returns the unit to display for a claim's metric. */
 export function unitOf({ unit, measure, shareWithin, timesThat, exponentOver }: FigureForm): string {
   if (shareWithin !== undefined) return '%';
   if (timesThat !== undefined) return 'times';

@@ -1,9 +1,9 @@
-/** The JSON Schema of claims, for editors that complete and check while one writes. */
+/** Generates the JSON Schema for claims, which editors use for completion and validation. */
 import { z } from 'zod';
 import { sayLabels } from '../trials/json-schema.ts';
 import { claimFields, type FigureForm } from './claim-file.ts';
 
-/** Of each field of a figure, for the manual. */
+/** Reference text for each field of an entry in a claim's `figures` list. */
 export const FIGURE_WORDS: Readonly<Record<keyof FigureForm, string>> = {
   text: 'what it tells',
   of: 'which of the experiments; the first unless said',

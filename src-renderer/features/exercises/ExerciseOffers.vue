@@ -3,7 +3,7 @@ import { computed } from 'vue';
 import { useExercisesStore } from './exercises-store.ts';
 import OfferAnswers from './OfferAnswers.vue';
 
-/** Buttons for what would have to be typed. Those of the bonus are there once the exercise is solved. */
+/** Buttons that run an exercise's predefined commands. Bonus buttons appear once the exercise is solved. */
 const exercises = useExercisesStore();
 const offers = computed(() => {
   const isSolved = exercises.graded?.solved === true;

@@ -11,22 +11,25 @@ import PointOut from './PointOut.vue';
 import { useCourseStore } from './course-store.ts';
 import { useExercisesStore } from './exercises-store.ts';
 
-/** Above every view of an attempt: the question, what comes next and why, the buttons, and what one knows in the end. */
+/**
+ * The panel shown above every view during an exercise: the question, the objectives, the buttons and the
+ * final explanation.
+ */
 const exercises = useExercisesStore();
 const course = useCourseStore();
 const run = useRunStore();
 const view = useViewStore();
 const isWhole = ref(true);
-/** Who has solved it goes on with the bonus. */
+/** True while the student works on the bonus task after solving the exercise. */
 const isEarly = ref(false);
 const graded = computed(() => exercises.graded);
 const objectives = computed(() => (isEarly.value ? graded.value?.bonus : graded.value?.objectives) ?? []);
-/** The first that is not met. */
+/** The first objective that is not met. */
 const present = computed(() => objectives.value.find(({ verdict }) => verdict !== 'met'));
 const isOpen = computed(() => run.live && graded.value?.played === null);
-/** Wrong ones, where the question is asked until the answer is right. */
+/** True after a wrong answer to a question that repeats until it is answered correctly. */
 const isWrong = computed(() => exercises.asks && (graded.value?.questions[0]?.answers ?? 0) > 0);
-/** Whether it was right is told in the end. */
+/** The student's prediction. Whether it was correct is revealed once the exercise is solved. */
 const said = computed(() => {
   const answer = graded.value?.questions[0]?.answer ?? null;
   return answer === null || graded.value?.solved ? null : exercises.attempt?.question?.choices[answer - 1];
@@ -34,7 +37,7 @@ const said = computed(() => {
 const begunTitle = computed(
   () => course.exercises.find(({ name }) => name === exercises.begun?.name)?.title ?? 'Exercise',
 );
-/** Why the lab does not show it yet. */
+/** The tooltip that explains why "Show me" is not available yet. */
 const tooEarly = computed(() => {
   const leftMs = (course.course?.showAfterMs ?? 0) - exercises.sinceMs;
   return isOpen.value && leftMs > 0
@@ -49,7 +52,7 @@ watch(
   },
 );
 
-/** The panel never gets lower by itself: the view below, and the buttons in it, would move at each step. */
+/** The panel never shrinks automatically, because the view and buttons below it would move at every step. */
 const panel = useTemplateRef('panel');
 const highestPx = ref(0);
 useResizeObserver(panel, ([entry]) => {
@@ -78,7 +81,7 @@ watch([isWhole, () => run.runId], () => (highestPx.value = 0));
       >
       <span v-if="graded?.played" class="badge">shown by the lab</span>
       <span v-if="graded?.solved" class="badge" data-testid="exercise-solved">solved</span>
-      <!-- Apart from the others: in the next exercise nothing stands where it was pressed. -->
+      <!-- Placed apart from the other buttons, so that a double click hits nothing in the next exercise. -->
       <button
         v-if="graded?.solved && exercises.next"
         type="button"
@@ -168,7 +171,7 @@ watch([isWhole, () => run.runId], () => (highestPx.value = 0));
       The red edge tells whoever helps here that you wait. Meanwhile “Hint” and “Show me” are there, too.
     </p>
     <ExercisePreparing v-if="exercises.isPreparing" />
-    <!-- Asked in the end, it stands below what was done. -->
+    <!-- A question at the end of an exercise appears below the completed objectives. -->
     <ExerciseSteps
       v-if="exercises.asks && exercises.attempt.asksForEvent && graded"
       :objectives="graded.objectives"

@@ -2,7 +2,7 @@
 import { useRunStore } from '../../stores/run.ts';
 import { useExercisesStore } from './exercises-store.ts';
 
-/** Until the cluster is handed over: that it is on its way, or that it never came. */
+/** Shows that an exercise's cluster is being prepared, or that preparation failed. */
 const exercises = useExercisesStore();
 const run = useRunStore();
 </script>

@@ -3,7 +3,7 @@ import { computed } from 'vue';
 import { useExercisesStore } from './exercises-store.ts';
 import OfferAnswers from './OfferAnswers.vue';
 
-/** What one knows in the end: the guess beside what happened, and the reason. */
+/** Shown when an exercise is solved: the student's prediction, the actual outcome and the explanation. */
 const exercises = useExercisesStore();
 const guess = computed(() => {
   const { attempt } = exercises;

@@ -5,10 +5,13 @@ import { useCursorStore } from '../../stores/cursor.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { span } from '../../wording/figures.ts';
 
-/** What is to be brought about, in its order; what is done leads to its moment, and what comes next says how things stand. */
+/**
+ * Lists an exercise's objectives in order. A completed objective links to its event, and the current one
+ * shows its status.
+ */
 const props = defineProps<{
   objectives: readonly GradedObjective[];
-  /** What is done says what it has shown. */
+  /** Also shows the explanation of each completed objective. */
   tellsAll?: boolean;
 }>();
 const cursor = useCursorStore();

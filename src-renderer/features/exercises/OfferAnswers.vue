@@ -3,7 +3,10 @@ import { computed } from 'vue';
 import { formatMoment } from '../../wording/time.ts';
 import { useExercisesStore } from './exercises-store.ts';
 
-/** The answers to the buttons of an exercise, below all of them. Room for a line is there from the start, so that nothing moves when the first one comes. */
+/**
+ * Lists the replies to an exercise's buttons. Space for one line is reserved so that the layout does not
+ * shift when the first reply arrives.
+ */
 const exercises = useExercisesStore();
 const offers = computed(() => exercises.attempt?.offers ?? []);
 const answered = computed(() =>

@@ -4,11 +4,11 @@ import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useExercisesStore } from './exercises-store.ts';
 
-/** For an exercise that asks for an event: what is selected can be pointed at. */
+/** The Submit button for exercises that ask the student to find an event. It submits the selected event. */
 const exercises = useExercisesStore();
 const run = useRunStore();
 const selection = useSelectionStore();
-/** A message has the id of the event that sent it. */
+/** A message has the same id as its send event. */
 const event = computed(() => {
   const { item } = selection;
   return item?.kind === 'event' || item?.kind === 'message' ? item.id : null;

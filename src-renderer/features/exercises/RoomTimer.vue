@@ -3,11 +3,11 @@ import { useIntervalFn } from '@vueuse/core';
 import { DialogContent, DialogDescription, DialogPortal, DialogRoot, DialogTitle } from 'reka-ui';
 import { computed, ref } from 'vue';
 
-/** The time that is left, for a projector: it fills the window. */
+/** A full-window countdown timer for use with a projector. */
 const open = defineModel<boolean>({ required: true });
 const LENGTHS = [3, 5, 8, 10, 15];
 const endsAt = ref<number | null>(null);
-/** What is left while it stands still. */
+/** The remaining time while the timer is paused. */
 const heldMs = ref<number | null>(null);
 const now = ref(Date.now());
 useIntervalFn(() => (now.value = Date.now()), 250);

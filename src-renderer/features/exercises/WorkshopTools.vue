@@ -4,7 +4,7 @@ import ModalDialog from '../../components/ModalDialog.vue';
 import { useCourseStore } from './course-store.ts';
 import RoomTimer from './RoomTimer.vue';
 
-/** For who hands in results, and for who teaches. */
+/** Controls for students to save their results and for teachers to run a workshop. */
 const course = useCourseStore();
 const emit = defineEmits<{ open: [files: readonly File[]] }>();
 const name = ref('');

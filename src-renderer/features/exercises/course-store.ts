@@ -7,7 +7,7 @@ import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { useTried } from '../../stores/tried.ts';
 
-/** Which exercises are offered, the results of this machine, and those of a group that were handed in. */
+/** Holds the current course, this machine's results, and the results that a group has submitted. */
 export const useCourseStore = defineStore('course', () => {
   const bridge = useBridge();
   const announcer = useAnnouncer();
@@ -23,7 +23,7 @@ export const useCourseStore = defineStore('course', () => {
     return tried(async () => (course.value = await bridge.call('listExercises', {})));
   }
 
-  /** A pack, or a single exercise. `file` is what errors call it. */
+  /** Opens a pack or a single exercise. `file` is the name used in error messages. */
   function open(file: string, text: string): Promise<boolean> {
     return tried(async () => (course.value = await bridge.call('openCourse', { file, text })));
   }
@@ -32,7 +32,7 @@ export const useCourseStore = defineStore('course', () => {
     return tried(async () => (course.value = await bridge.call('closeCourse', {})));
   }
 
-  /** The file of this machine, for whoever teaches. */
+  /** Saves this machine's results as a file to submit to the teacher. */
   function handIn(name: string): Promise<boolean> {
     return tried(async () => {
       const { file, text } = await bridge.call('handInResults', { name });
@@ -41,7 +41,7 @@ export const useCourseStore = defineStore('course', () => {
     });
   }
 
-  /** What somebody handed in, beside what was there. */
+  /** Adds a student's results file to the group's table. */
   function gather(file: string, text: string): Promise<boolean> {
     return tried(async () => {
       const { student } = await bridge.call('readResults', { file, text });

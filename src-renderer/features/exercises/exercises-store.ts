@@ -11,11 +11,11 @@ import { useViewStore } from '../../stores/view.ts';
 import { useCourseStore } from './course-store.ts';
 
 const ASK_AGAIN_MS = 500;
-/** Before the first decisive event, so that one sees what led to it, and after the last. */
+/** The margins of the slow-motion replay, before the first decisive event and after the last. */
 const LEAD_NS = 2e9;
 const TAIL_NS = 500e6;
 
-/** The attempt in the run that is open. */
+/** Holds the exercise attempt of the open run. */
 export const useExercisesStore = defineStore('exercises', () => {
   const bridge = useBridge();
   const run = useRunStore();
@@ -28,11 +28,11 @@ export const useExercisesStore = defineStore('exercises', () => {
   /** The exercise whose cluster is being prepared. */
   const preparing = ref<string | null>(null);
   const starting = computed(() => preparing.value !== null);
-  /** The last that was begun here; its run is told apart from others before its recording says what it is. */
+  /** The last attempt started in this window. It identifies the run as an exercise before the trace does. */
   const begun = shallowRef<{ runId: RunId; name: string; shown: boolean } | null>(null);
-  /** The run whose recording has said whether it is an attempt. */
+  /** The run for which the trace has settled whether it is an exercise attempt. */
   const answeredFor = ref<RunId | null>(null);
-  /** The cluster is still to be handed over, or could not be. */
+  /** True while setup is in progress, or if it failed. */
   const isPreparing = computed(() =>
     attempt.value === null
       ? begun.value?.runId === run.runId && (run.live || answeredFor.value === run.runId)
@@ -40,17 +40,17 @@ export const useExercisesStore = defineStore('exercises', () => {
   );
   const { error, attempt: tried } = useTried();
 
-  /** What was noted from here: the recording is read a moment later. */
+  /** Optimistic copies of the notes sent from this window, used until they appear in the trace. */
   const noted = ref<{ answers?: number; hints?: number; isStuck?: boolean }>({});
 
   const graded = computed(() => attempt.value?.graded ?? null);
   const question = computed(() => graded.value?.questions[0]);
-  /** The question waits for an answer. */
+  /** True if the question is waiting for an answer. */
   const asks = computed(
     () =>
       run.live &&
       graded.value?.played === null &&
-      // Until then it speaks of a cluster that is not there.
+      // The question refers to the prepared cluster, so wait for setup to finish.
       graded.value.beganNs !== null &&
       question.value?.isOpen === true &&
       question.value.answers >= (noted.value.answers ?? 0),
@@ -61,13 +61,16 @@ export const useExercisesStore = defineStore('exercises', () => {
     const behind = at < 0 ? [] : course.exercises.slice(at + 1);
     return behind.find(({ solved }) => !solved) ?? behind[0];
   });
-  /** How long ago the cluster was handed over. */
+  /** The time since the student took control. */
   const sinceMs = computed(() => attempt.value?.sinceMs ?? 0);
   const isStuck = computed(
     () => run.live && graded.value?.solved === false && (noted.value.isStuck ?? graded.value.help.isStuck),
   );
 
-  /** Another attempt that goes on is stopped first; any other run is left alone, and says so. */
+  /**
+   * Starts an attempt, stopping any live attempt first. Any other live run is left running, and the lab
+   * reports an error.
+   */
   async function begin(name: string, shown = false): Promise<void> {
     if (starting.value) return;
     preparing.value = name;
@@ -104,11 +107,11 @@ export const useExercisesStore = defineStore('exercises', () => {
     if (runId !== null) await tried(() => bridge.call('pressOffer', { runId, offer }));
   }
 
-  /** From what met the first objective to what met the last one. */
+  /** Replays the time range from the first objective's event to the last one's in slow motion. */
   function seeSlowly(): void {
     if (attempt.value === null) return;
     const { asksForEvent, graded: found } = attempt.value;
-    // What somebody said of a run stands long after it.
+    // An event is submitted and a question answered long after the event itself, so replay only the event.
     const decisive = asksForEvent ? found.objectives.slice(0, 1) : found.objectives;
     const moments = decisive.flatMap(({ atNs }) => (atNs === null ? [] : [atNs]));
     const [first, last] = [moments[0], moments.at(-1)];
@@ -119,15 +122,15 @@ export const useExercisesStore = defineStore('exercises', () => {
   let soon: ReturnType<typeof setTimeout> | undefined;
   onScopeDispose(() => clearTimeout(soon));
 
-  /** Goes on for as long as an attempt is live. */
+  /** Fetches the attempt, and keeps polling while it is live. */
   async function look(): Promise<void> {
     clearTimeout(soon);
     const { runId, live } = run;
     if (runId === null) return;
-    // A run that cannot be read says so itself.
+    // An unreadable run is reported elsewhere.
     const found = await bridge.call('exerciseAttempt', { runId }).catch(() => null);
     if (run.runId !== runId) return;
-    // While it is live the answer may be that nothing is recorded yet.
+    // While the run is live, an empty answer may only mean that nothing has been recorded yet.
     if (found !== null && !live) answeredFor.value = runId;
     take(found?.attempt ?? null);
     if (live && attempt.value !== null) soon = setTimeout(() => void look(), ASK_AGAIN_MS);
@@ -142,7 +145,7 @@ export const useExercisesStore = defineStore('exercises', () => {
     announcer.announce('Solved.');
   }
 
-  // Elections of the preparation are no news of the exercise.
+  // Replace any announcement of an election during setup.
   watch(isPreparing, (is) => {
     if (!is && graded.value?.solved === false) announcer.announce('The exercise is ready.');
   });
