@@ -61,7 +61,7 @@ export const wantedForm = conditionText.transform((given, context): Wanted => {
   if (read !== undefined && value !== undefined) return { kind: 'offer-gives', offer: read, value, sentence };
   context.addIssue({
     code: 'custom',
-    message: `"${given}" is no condition; there are sentences such as "${[...CONDITION_EXAMPLES, UNANSWERED, SPLIT, 'n7 is refused for its log'].join('", "')}", and of an offer "red is open", "red is acknowledged", "red has failed" and "ask gives blue"`,
+    message: `"${given}" is not a valid condition; examples: "${[...CONDITION_EXAMPLES, UNANSWERED, SPLIT, 'n7 is refused for its log'].join('", "')}", and for an offer "red is open", "red is acknowledged", "red has failed" and "ask gives blue"`,
   });
   return z.NEVER;
 });
@@ -93,18 +93,18 @@ export type Act = (typeof ACTS)[number];
 export const IN_PANEL = ['point', 'answer'] as const;
 export type InPanel = (typeof IN_PANEL)[number];
 
-const actForm = z.enum(ACTS, `an act is one of ${ACTS.join(', ')}`);
+const actForm = z.enum(ACTS, `the action must be one of ${ACTS.join(', ')}`);
 const didForm = z.union(
   [
     z.string().regex(/^[a-z][a-z0-9-]*$/),
     z.partialRecord(
       actForm,
-      z.enum(['leader', 'follower'], 'leader or follower').or(z.string().regex(/^n[1-9]$/)),
+      z.enum(['leader', 'follower'], 'expected leader or follower').or(z.string().regex(/^n[1-9]$/)),
     ),
   ],
   {
     error:
-      'what was done is an act such as kill, one to a node such as { kill: leader }, or the name of an offer',
+      'expected an action such as kill, an action on a node such as { kill: leader }, or the name of an offer',
   },
 );
 
@@ -125,10 +125,10 @@ export const momentForm = z
     as: boundName.optional(),
   })
   .refine(({ did, when, none }) => [did, when, none].filter((one) => one !== undefined).length === 1, {
-    error: 'a moment is exactly one of did, when and none',
+    error: 'a moment must have exactly one of did, when and none',
   })
   .refine(({ none, for: forMs }) => none === undefined || forMs !== undefined, {
     path: ['for'],
-    error: 'say for how long it must not come about',
+    error: '"none" requires a duration in "for"',
   });
 export type Moment = z.infer<typeof momentForm>;

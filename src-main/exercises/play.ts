@@ -88,7 +88,7 @@ export function playedOf(
 ): Played {
   const tooEarly =
     [SOLUTION, BONUS].includes(name) && untimely !== undefined
-      ? `“${untimely}” is pressed while the window does not offer it.`
+      ? `“${untimely}” is used at a time when the window does not offer it.`
       : null;
   return { ...graded, failure: failure ?? tooEarly };
 }

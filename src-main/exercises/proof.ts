@@ -69,17 +69,20 @@ export async function prove(
   // Idle runs are long and vary little, so a quarter of the seeds is enough.
   const calm = seeds.slice(0, Math.ceil(seeds.length / 4));
   const { met: metByNobody } = await metWith(nothing, calm, gradeSimulated);
-  if (metByNobody.length > 0) problems.push(`Met while nobody did anything: ${metByNobody.join(', ')}.`);
+  if (metByNobody.length > 0)
+    problems.push(`These objectives are met without any action: ${metByNobody.join(', ')}.`);
   const decoys: Proof['decoys'][number][] = [];
   for (const [at, { name, unmet }] of exercise.decoys.entries()) {
     const { met, failure } = await metWith(others[at] ?? nothing, seeds, grade);
     const wrongly = met.filter((id) => unmet.includes(id));
-    if (wrongly.length > 0) problems.push(`“${name}” is enough for ${wrongly.join(', ')}.`);
+    if (wrongly.length > 0)
+      problems.push(`The decoy “${name}” meets objectives that it should not: ${wrongly.join(', ')}.`);
     // A decoy that fails partway through proves nothing.
-    if (failure !== null) problems.push(`“${name}” stops: ${failure}`);
+    if (failure !== null) problems.push(`The decoy “${name}” stops early: ${failure}`);
     decoys.push({ name, ok: wrongly.length === 0 && failure === null, met });
   }
-  if (decoys.length === 0) problems.push('There is no decoy: add a usual mistake, and what it leaves unmet.');
+  if (decoys.length === 0)
+    problems.push('The exercise has no decoy. Add a common mistake and the objectives that it leaves unmet.');
   const further = bonusPart(exercise);
   let bonusMet = 0;
   for (const seed of further === undefined ? [] : seeds) {
@@ -87,7 +90,7 @@ export async function prove(
     const missed = bonus.find(({ verdict }) => verdict !== 'met');
     if (missed === undefined) bonusMet++;
     else problems.push(`The bonus is not met with seed ${seed}. ${missed.id}: ${missed.reason}`);
-    if (failure !== null) problems.push(`What follows the solution stops with seed ${seed}: ${failure}`);
+    if (failure !== null) problems.push(`The bonus steps stop with seed ${seed}: ${failure}`);
   }
   const needless = [
     ...(await needlessActs(solution, 0, ({ solved }) => solved, seeds, gradeSimulated)),
@@ -95,9 +98,9 @@ export async function prove(
       ? []
       : await needlessActs(further, solution.steps.length, hasBonus, seeds, gradeSimulated)),
   ];
-  for (const act of needless) problems.push(`The solution does as well without ${act}.`);
+  for (const act of needless) problems.push(`The solution also works without ${act}.`);
   for (const { id } of exercise.objectives)
-    if (!left.has(id)) problems.push(`Whatever was tried met ${id}, so it asks for nothing.`);
+    if (!left.has(id)) problems.push(`Every attempt met the objective ${id}, so it does not test anything.`);
   return {
     ...{ id: exercise.id, ok: problems.length === 0 },
     solution: { runs: seeds.length, solved, seconds: Math.round(longestMs / 1000) },
@@ -148,7 +151,7 @@ async function needlessActs(
     const without = { name: part.name, steps: part.steps.filter((_, at) => at !== place) };
     if (!(await isAlwaysDone(without, isDone, seeds, grade))) continue;
     needless.push(
-      `step ${place + 1 - from}${from > 0 ? ' of what follows it' : ''} (${JSON.stringify(step)})`,
+      `step ${place + 1 - from}${from > 0 ? ' of the bonus steps' : ''} (${JSON.stringify(step)})`,
     );
   }
   return needless;

@@ -25,8 +25,8 @@ const objectives = z
   .max(20);
 
 const gradedRun: z.ZodType<GradedRun> = z.object({
-  runId: z.string().regex(/^[0-9a-f-]{36}$/, 'the id of a run'),
-  exercise: z.string().regex(/^[a-z0-9-]{1,64}$/, 'the name of an exercise'),
+  runId: z.string().regex(/^[0-9a-f-]{36}$/, 'expected a run id'),
+  exercise: z.string().regex(/^[a-z0-9-]{1,64}$/, 'expected the name of an exercise'),
   drawn: place.nullable(),
   solved: z.boolean(),
   played: word.nullable(),
@@ -53,10 +53,10 @@ const gradedRun: z.ZodType<GradedRun> = z.object({
 const FORMAT = 'quorum-lab/exercise-results';
 
 const resultsSchema = z.strictObject({
-  format: z.literal(FORMAT, `the results of a student begin with "format": "${FORMAT}"`),
-  version: z.literal(1, 'this version of Quorum Lab reads results of version 1'),
+  format: z.literal(FORMAT, `a results file must start with "format": "${FORMAT}"`),
+  version: z.literal(1, 'this version of Quorum Lab supports only version 1 results'),
   lab: word,
-  seat: z.string().regex(/^[A-Z0-9]{1,8}$/, 'a code of capital letters and digits'),
+  seat: z.string().regex(/^[A-Z0-9]{1,8}$/, 'expected a code made of capital letters and digits'),
   name: z.string().max(80),
   attempts: z.array(gradedRun).max(10_000),
 });

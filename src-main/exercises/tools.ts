@@ -29,7 +29,9 @@ export function reasonToGuess(
   exercise: Pick<Exercise, 'questions'>,
   { isAnswered }: Pick<Standing, 'isAnswered'>,
 ): string | undefined {
-  return !isAnswered && asksFirst(exercise) ? 'Answer the question first: a guess costs nothing.' : undefined;
+  return !isAnswered && asksFirst(exercise)
+    ? 'Answer the question first. There is no penalty for guessing.'
+    : undefined;
 }
 
 /** The progress of an attempt. */
@@ -71,6 +73,6 @@ export function reasonAgainst(exercise: Exercise, command: object, standing: Sta
     ...tools.map((tool) => BUTTONS[tool] ?? tool),
     ...Object.values(offers).map(({ label }) => label),
   ];
-  if (means.length === 0) return 'In this exercise you only look: everything has happened already.';
-  return `That is no part of this exercise. Here you have ${means.map((one) => `“${one}”`).join(', ')}.`;
+  if (means.length === 0) return 'This exercise is read-only: inspect what has already happened.';
+  return `That action is not part of this exercise. You can use ${means.map((one) => `“${one}”`).join(', ')}.`;
 }

@@ -43,7 +43,7 @@ function sharedRuns(students: readonly Student[]): string[] {
   for (const { seat, attempts } of students)
     for (const { runId } of attempts) seats.set(runId, (seats.get(runId) ?? new Set()).add(seat));
   return [...seats].flatMap(([runId, at]) =>
-    at.size < 2 ? [] : [`The run ${runId} was handed in at several seats: ${[...at].sort().join(', ')}.`],
+    at.size < 2 ? [] : [`The run ${runId} was submitted from several seats: ${[...at].sort().join(', ')}.`],
   );
 }
 

@@ -15,12 +15,12 @@ import { FileError } from '../../scenarios/text-file.ts';
 import { readYamlFile } from '../../scenarios/yaml-file.ts';
 
 const amount = z.union([z.number(), z.string().regex(PLACE_ALONE)], {
-  error: 'a number, or a parameter of the experiment such as <tolerated>',
+  error: 'expected a number, or an experiment parameter such as <tolerated>',
 });
 const bounds = z
   .strictObject({ atLeast: amount.optional(), atMost: amount.optional() })
   .refine(({ atLeast, atMost }) => atLeast !== undefined || atMost !== undefined, {
-    error: 'say atLeast, atMost or both',
+    error: 'specify atLeast, atMost or both',
   });
 const points = z.record(z.string(), z.union([z.string(), z.number(), z.boolean()]));
 
@@ -51,7 +51,7 @@ const figureForm = z
   })
   .refine(({ is, elseOnlyWhen }) => elseOnlyWhen === undefined || is !== undefined, {
     path: ['elseOnlyWhen'],
-    error: 'it needs "is"',
+    error: '"elseOnlyWhen" requires "is"',
   });
 export type FigureForm = z.infer<typeof figureForm>;
 
@@ -61,8 +61,8 @@ const partFields = experimentFields
 
 const text = z.string().trim().min(1).max(2_000);
 export const claimFields = z.strictObject({
-  format: z.literal('quorum-lab/claim', 'a claim begins with "format: quorum-lab/claim"'),
-  version: z.literal(1, 'this version of Quorum Lab reads claims of version 1'),
+  format: z.literal('quorum-lab/claim', 'a claim must start with "format: quorum-lab/claim"'),
+  version: z.literal(1, 'this version of Quorum Lab supports only version 1 claims'),
   title: z.string().trim().min(1).max(80),
   says: text,
   where: text,
@@ -73,9 +73,9 @@ export const claimFields = z.strictObject({
   comment: text.optional(),
   /** The experiments by name, in the format of experiment files. */
   experiments: z
-    .record(z.string().regex(/^[a-z][a-z0-9-]*$/, 'a name such as "slow-follower"'), partFields)
-    .refine((parts) => Object.keys(parts).length > 0, 'at least one'),
-  figures: z.array(figureForm).min(1, 'at least one'),
+    .record(z.string().regex(/^[a-z][a-z0-9-]*$/, 'expected a name such as "slow-follower"'), partFields)
+    .refine((parts) => Object.keys(parts).length > 0, 'at least one experiment is required'),
+  figures: z.array(figureForm).min(1, 'at least one figure is required'),
 });
 
 export interface ClaimPart {
@@ -154,7 +154,7 @@ function checkFigures(claimed: ClaimFile, context: z.RefinementCtx): void {
     for (const field of ['at', 'timesThat'] as const) {
       const wanted = figure[field];
       if (wanted !== undefined && !all.some(({ labels }) => matches(labels, wanted)))
-        say(field, `the experiment ${part.name} has no such point`);
+        say(field, `the experiment ${part.name} has no configuration with these values`);
     }
     const { exponentOver } = figure;
     if (
@@ -197,7 +197,7 @@ export function demandAt(
   const [low, high] = [filling.fill(atLeast), filling.fill(atMost)];
   if (filling.unknown[0] !== undefined) return filling.unknown[0].message;
   if (typeof low === 'number' && typeof high === 'number') return { atLeast: low, atMost: high };
-  return 'this parameter is no number';
+  return 'this parameter is not a number';
 }
 
 /** Returns the unit to display for a claim's metric. */

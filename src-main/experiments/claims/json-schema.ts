@@ -5,25 +5,25 @@ import { claimFields, type FigureForm } from './claim-file.ts';
 
 /** Reference text for each field of an entry in a claim's `figures` list. */
 export const FIGURE_WORDS: Readonly<Record<keyof FigureForm, string>> = {
-  text: 'what it tells',
-  of: 'which of the experiments; the first unless said',
-  measure: 'what its trials were asked for ([Measures](measures.md))',
-  take: 'of the trials of a point: `median`, `p10`, `p90`, `min`, `max` or `mean`',
-  shareWithin: 'instead: the share of trials between `atLeast` and `atMost`, in per cent',
-  unit: 'that of the measure unless said',
-  at: 'only where the parameters have these values',
-  timesThat: 'how many times the figure of the point where these parameters are different',
+  text: 'the label of the metric',
+  of: 'the experiment to use; defaults to the first',
+  measure: 'the measure to read from the trials ([Measures](measures.md))',
+  take: 'the statistic over the trials of a configuration: `median`, `p10`, `p90`, `min`, `max` or `mean`',
+  shareWithin: 'instead of `take`: the percentage of trials between `atLeast` and `atMost`',
+  unit: 'defaults to the unit of the measure',
+  at: 'uses only the configurations with these parameter values',
+  timesThat: 'reports the ratio to the configuration that has these parameter values instead',
   exponentOver:
-    'instead, over all points: k, where the figure grows as the `parameter`, `less` so much, to the k',
-  is: 'what makes the claim true: a number, `{ atLeast, atMost }`, or a parameter of the point. Without it the figure is only told',
-  elseOnlyWhen: 'where the figure is something else, the claim still holds when this is so',
+    'reports one value for all configurations: the exponent k, where the metric grows as (`parameter` − `less`)^k',
+  is: 'the value that the claim requires: a number, `{ atLeast, atMost }`, or a parameter. Without it, the metric is only reported',
+  elseOnlyWhen: 'if the requirement is missed, the verdict is "holds only when" with this condition',
 };
 
 export function claimJsonSchema(): object {
   return {
     ...z.toJSONSchema(claimFields, { io: 'input', unrepresentable: 'any', override: sayLabels }),
-    title: 'A claim of Quorum Lab',
+    title: 'Quorum Lab claim',
     description:
-      'What is said of consensus, and the experiments that put it to the test; resources/docs/experiments.md explains every word.',
+      'A statement about consensus and the experiments that test it. See resources/docs/experiments.md for every field.',
   };
 }

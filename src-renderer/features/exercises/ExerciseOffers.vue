@@ -21,7 +21,7 @@ const offers = computed(() => {
       type="button"
       class="button"
       :disabled="!offer.isNow"
-      :title="offer.isNow ? '' : 'For another step of this exercise'"
+      :title="offer.isNow ? '' : 'Not available at this step of the exercise'"
       @click="exercises.press(offer.name)"
     >
       {{ offer.label }}

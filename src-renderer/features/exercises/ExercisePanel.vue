@@ -41,7 +41,7 @@ const begunTitle = computed(
 const tooEarly = computed(() => {
   const leftMs = (course.course?.showAfterMs ?? 0) - exercises.sinceMs;
   return isOpen.value && leftMs > 0
-    ? `In this course from minute ${Math.ceil((course.course?.showAfterMs ?? 0) / 60_000)} on`
+    ? `Available after ${Math.ceil((course.course?.showAfterMs ?? 0) / 60_000)} min in this course`
     : null;
 });
 watch(
@@ -76,10 +76,10 @@ watch([isWhole, () => run.runId], () => (highestPx.value = 0));
       <span
         v-if="said"
         class="max-w-80 truncate text-t2"
-        :title="`In the end you see whether “${said}” was right.`"
+        :title="`You will see at the end whether “${said}” was correct.`"
         >your guess: {{ said }}</span
       >
-      <span v-if="graded?.played" class="badge">shown by the lab</span>
+      <span v-if="graded?.played" class="badge">demonstration</span>
       <span v-if="graded?.solved" class="badge" data-testid="exercise-solved">solved</span>
       <!-- Placed apart from the other buttons, so that a double click hits nothing in the next exercise. -->
       <button
@@ -91,7 +91,7 @@ watch([isWhole, () => run.runId], () => (highestPx.value = 0));
       >
         Next: {{ exercises.next.title }}
       </button>
-      <span v-if="graded?.solved && !exercises.next" class="text-t2">This was the last one.</span>
+      <span v-if="graded?.solved && !exercises.next" class="text-t2">This was the last exercise.</span>
       <span class="ml-auto flex flex-wrap gap-1.5">
         <button
           v-if="
@@ -108,25 +108,25 @@ watch([isWhole, () => run.runId], () => (highestPx.value = 0));
           type="button"
           class="button"
           :aria-pressed="exercises.isStuck"
-          title="The window gets a broad edge, which whoever helps sees across the room"
+          title="Shows a wide red border that a teacher can see from across the room"
           @click="exercises.note({ kind: 'stuck', on: !exercises.isStuck })"
         >
-          {{ exercises.isStuck ? 'I can go on' : 'I am stuck' }}
+          {{ exercises.isStuck ? 'No longer stuck' : 'I am stuck' }}
         </button>
         <button
           type="button"
           class="button"
-          title="The same cluster, as it was in the beginning"
+          title="Start over with the cluster in its initial state"
           :disabled="exercises.starting"
           @click="exercises.begin(exercises.attempt.name)"
         >
-          {{ exercises.starting ? 'Preparing…' : graded?.played ? 'Do it yourself' : 'Begin again' }}
+          {{ exercises.starting ? 'Preparing…' : graded?.played ? 'Do it yourself' : 'Restart exercise' }}
         </button>
         <button
           v-if="!graded?.played"
           type="button"
           class="button"
-          :title="tooEarly ?? 'The lab does the exercise on a new cluster, and you watch'"
+          :title="tooEarly ?? 'Watch the solution run on a new cluster'"
           :disabled="exercises.starting || tooEarly !== null"
           @click="exercises.begin(exercises.attempt.name, true)"
         >
@@ -136,7 +136,7 @@ watch([isWhole, () => run.runId], () => (highestPx.value = 0));
           v-if="graded?.solved"
           type="button"
           class="button"
-          title="Plays what you have done on the Timeline, slower than it happened"
+          title="Replay your attempt in slow motion on the Timeline"
           @click="exercises.seeSlowly()"
         >
           See it slowly
@@ -146,7 +146,7 @@ watch([isWhole, () => run.runId], () => (highestPx.value = 0));
           type="button"
           class="button"
           :aria-pressed="isEarly"
-          title="One thing more to try on this cluster"
+          title="Try an extra task on this cluster"
           @click="isEarly = !isEarly"
         >
           Bonus task
@@ -156,10 +156,10 @@ watch([isWhole, () => run.runId], () => (highestPx.value = 0));
           type="button"
           class="button"
           :aria-expanded="isWhole"
-          title="More room for the view"
+          title="Collapse the panel to make more room for the view"
           @click="isWhole = !isWhole"
         >
-          {{ isWhole ? 'Fold' : 'Unfold' }}
+          {{ isWhole ? 'Collapse' : 'Expand' }}
         </button>
       </span>
     </div>
@@ -168,7 +168,7 @@ watch([isWhole, () => run.runId], () => (highestPx.value = 0));
     </p>
 
     <p v-if="exercises.isStuck" class="mt-1.5 text-t2">
-      The red edge tells whoever helps here that you wait. Meanwhile “Hint” and “Show me” are there, too.
+      The red border shows your teacher that you need help. While you wait, try “Hint” or “Show me”.
     </p>
     <ExercisePreparing v-if="exercises.isPreparing" />
     <!-- A question at the end of an exercise appears below the completed objectives. -->
@@ -194,7 +194,7 @@ watch([isWhole, () => run.runId], () => (highestPx.value = 0));
           {{ choice }}
         </button>
         <span class="text-t2" role="status">{{
-          isWrong ? 'That is not it. Look at the event again.' : 'A wrong guess costs nothing.'
+          isWrong ? 'That is not correct. Look at the event again.' : 'There is no penalty for a wrong guess.'
         }}</span>
       </div>
     </div>

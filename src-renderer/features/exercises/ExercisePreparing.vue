@@ -9,10 +9,10 @@ const run = useRunStore();
 
 <template>
   <p v-if="run.live" role="status" class="mt-1.5 text-t2">
-    The cluster is being prepared. Nodes may die and come back meanwhile.
+    The cluster is being prepared. Nodes may stop and restart during setup.
   </p>
   <p v-else role="alert" class="mt-1.5 flex flex-wrap items-center gap-3 text-fault">
-    The cluster could not be prepared, which happens on a busy machine. Nothing is lost.
+    The cluster could not be prepared. This can happen on a busy machine; your results are not affected.
     <button
       v-if="exercises.begun"
       type="button"

@@ -21,8 +21,8 @@ const guess = computed(() => {
 
 <template>
   <p v-if="guess" class="mt-1.5" data-testid="exercise-guess">
-    {{ guess.ask }} You said: {{ guess.said }}.
-    {{ guess.right ? 'That was right.' : `In fact: ${guess.came}.` }}
+    {{ guess.ask }} Your answer: {{ guess.said }}.
+    {{ guess.right ? 'That is correct.' : `Correct answer: ${guess.came}.` }}
   </p>
   <OfferAnswers />
   <p class="mt-1.5 max-w-4xl">

@@ -28,7 +28,7 @@ function show({ event, atNs }: GradedObjective): void {
 </script>
 
 <template>
-  <ol class="mt-1.5" aria-label="What is to be done">
+  <ol class="mt-1.5" aria-label="Objectives">
     <li
       v-for="objective in objectives"
       :key="objective.id"
@@ -51,7 +51,7 @@ function show({ event, atNs }: GradedObjective): void {
           v-if="objective.atNs !== null"
           type="button"
           class="cursor-pointer underline"
-          title="Show the moment"
+          title="Go to this event"
           @click="show(objective)"
         >
           {{ span(objective.atNs) }}

@@ -37,8 +37,8 @@ function about({ tookMs, asked, right, hints, shown, resets, stuckMs }: ResultRo
     ...(tookMs === null ? [] : [`solved in ${span(tookMs * 1e6)}`]),
     ...(asked === 0 ? [] : [right === asked ? 'guessed right' : 'guessed wrong']),
     ...(hints === 0 ? [] : [`hints: ${hints}`]),
-    ...(resets === 0 ? [] : [`begun again: ${resets}`]),
-    ...(shown === 0 ? [] : ['shown by the lab']),
+    ...(resets === 0 ? [] : [`restarts: ${resets}`]),
+    ...(shown === 0 ? [] : ['watched the solution']),
     ...(stuckMs === 0 ? [] : [`stuck for ${span(stuckMs * 1e6)}`]),
   ].join(', ');
 }
@@ -47,12 +47,12 @@ function about({ tookMs, asked, right, hints, shown, resets, stuckMs }: ResultRo
 <template>
   <section v-if="students.length > 0" ref="section" class="mb-4" aria-labelledby="group-results">
     <div class="mb-1.5 flex flex-wrap items-center gap-2">
-      <h2 id="group-results" class="mr-auto text-title font-semibold">Results of the group</h2>
+      <h2 id="group-results" class="mr-auto text-title font-semibold">Group results</h2>
       <button type="button" class="button" @click="course.saveTable()">Save as CSV</button>
       <button type="button" class="button" @click="course.dismissTable()">Close</button>
     </div>
     <p v-for="note in course.notes" :key="note" class="mb-1 border-l-2 border-fault pl-3">{{ note }}</p>
-    <div class="overflow-x-auto" tabindex="0" role="group" aria-label="Results, a line a seat">
+    <div class="overflow-x-auto" tabindex="0" role="group" aria-label="Results, one row per seat">
       <table class="table-plain">
         <thead>
           <tr>

@@ -20,7 +20,7 @@ const answered = computed(() =>
   <ul
     v-if="offers.length > 0"
     class="mt-1.5 flex min-h-5 flex-wrap gap-x-6"
-    aria-label="Answers"
+    aria-label="Replies"
     aria-live="polite"
   >
     <li v-for="{ name, label, answer } in answered" :key="name">

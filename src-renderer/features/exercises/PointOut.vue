@@ -33,8 +33,8 @@ watch(
       :disabled="event === null"
       @click="event !== null && exercises.note({ kind: 'point', event })"
     >
-      This is it
+      Submit
     </button>
-    <span class="text-t2">{{ event === null ? 'Nothing is selected.' : text }}</span>
+    <span class="text-t2">{{ event === null ? 'No event selected.' : text }}</span>
   </div>
 </template>

@@ -17,7 +17,7 @@ const leftMs = computed(
 );
 const words = computed(() => {
   if (leftMs.value === null) return 'How long?';
-  if (leftMs.value === 0) return 'Time';
+  if (leftMs.value === 0) return 'Time is up';
   const seconds = Math.ceil(leftMs.value / 1000);
   return seconds > 60 ? `${Math.ceil(seconds / 60)} min` : `${seconds} s`;
 });
@@ -47,7 +47,7 @@ function toggle(): void {
         class="fixed inset-0 z-50 flex flex-col items-center justify-center gap-8 bg-s0 outline-none"
       >
         <DialogTitle class="sr-only">Timer</DialogTitle>
-        <DialogDescription class="sr-only">The time that is left for an exercise</DialogDescription>
+        <DialogDescription class="sr-only">The time remaining for the exercise</DialogDescription>
         <p class="text-[22vmin] leading-none font-semibold" role="timer" data-testid="room-timer">
           {{ words }}
         </p>
@@ -64,7 +64,7 @@ function toggle(): void {
           <template v-if="leftMs !== null">
             <button type="button" class="button" @click="addMinute">One more minute</button>
             <button type="button" class="button" @click="toggle">
-              {{ heldMs === null ? 'Hold' : 'Go on' }}
+              {{ heldMs === null ? 'Pause' : 'Resume' }}
             </button>
           </template>
           <button type="button" class="button" @click="open = false">Close</button>

@@ -39,14 +39,14 @@ async function next(): Promise<void> {
         v-model.trim="name"
         class="field w-48"
         maxlength="80"
-        placeholder="Name, if you like"
-        aria-label="Name, if you like"
+        placeholder="Name (optional)"
+        aria-label="Name (optional)"
       />
       <button type="submit" class="button">Save results</button>
-      <span class="text-t2">One file, for whoever teaches. Nothing else about you is in it.</span>
+      <span class="text-t2">Saves one file to give to your teacher. It contains no other personal data.</span>
     </form>
     <div class="flex flex-wrap items-center gap-2">
-      <h2 class="font-semibold">For whoever teaches</h2>
+      <h2 class="font-semibold">For teachers</h2>
       <button
         type="button"
         class="button"
@@ -61,7 +61,7 @@ async function next(): Promise<void> {
         multiple
         accept=".yaml,.yml,.json"
         class="hidden"
-        aria-label="A pack, or results"
+        aria-label="Exercise pack or results files"
         tabindex="-1"
         @change="onChosen"
       />
@@ -69,7 +69,7 @@ async function next(): Promise<void> {
       <button
         type="button"
         class="button"
-        title="Make this machine ready for somebody else"
+        title="Reset this machine for the next student"
         @click="asksForNext = true"
       >
         Next group…
@@ -80,23 +80,23 @@ async function next(): Promise<void> {
         class="button"
         @click="course.close()"
       >
-        Back to the lab's own course
+        Back to the built-in course
       </button>
     </div>
     <RoomTimer v-model="hasTimer" />
     <ModalDialog
       :open="asksForNext"
-      title="Make this machine ready for the next group?"
+      title="Reset this machine for the next group?"
       class="top-1/4 w-[28rem] max-w-[90vw]"
       @close="asksForNext = false"
     >
       <template #description>
-        The results of seat {{ course.course.seat }} and its recorded attempts go to the trash folder, and a
-        new seat begins. Save the results first.
+        The results and recorded attempts of seat {{ course.course.seat }} will be moved to the trash folder,
+        and a new seat code will be assigned. Save the results first.
       </template>
       <div class="flex justify-end gap-2">
         <button type="button" class="button" @click="asksForNext = false">Cancel</button>
-        <button type="button" class="button button-primary" @click="next">Begin a new seat</button>
+        <button type="button" class="button button-primary" @click="next">Start a new seat</button>
       </div>
     </ModalDialog>
   </div>

@@ -37,7 +37,7 @@ export const useCourseStore = defineStore('course', () => {
     return tried(async () => {
       const { file, text } = await bridge.call('handInResults', { name });
       handOut(file, new Blob([text], { type: 'application/json' }));
-      announcer.announce(`${file} is saved.`);
+      announcer.announce(`Saved ${file}.`);
     });
   }
 
