@@ -1,4 +1,4 @@
-/** `lab bench NAME`: how fast this machine runs what the lab runs. */
+/** `quorum-lab bench NAME`: benchmarks the lab on this machine. */
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import type { Command } from 'commander';
@@ -32,7 +32,7 @@ interface BenchFlags {
 
 const CLIENTS_MAX = 1_024;
 const SECONDS_MAX = 3_600;
-/** Longer than it takes until the compiled code of all processes is that of a busy cluster. */
+/** Long enough for the JIT compiler to optimise all processes for a busy cluster. */
 const WARM_UP_SECONDS = 6;
 const SPLIT_TRIALS_MAX = 10_000_000;
 const EVENTS_MIN = 10_000;
@@ -74,7 +74,7 @@ async function bench(name: string, flags: BenchFlags): Promise<number> {
     .map((text) => wholeNumber('--clients', text.trim(), 1, CLIENTS_MAX));
   const { profile } = flags;
   const protocol = readProtocol(flags.protocol);
-  // Says which there are, should there be no such.
+  // `readProfile` throws with the list of valid profiles if the name is unknown.
   const leftOut = leftOutWords(readProfile(profile, protocol));
   if (leftOut !== undefined) progress(leftOut);
   const { folder, remove } = makeFolder();
@@ -107,7 +107,7 @@ async function benchOfTrace({ events, seed, keep, json }: BenchFlags): Promise<n
   }
 }
 
-/** The code says whether each did what it said. */
+/** Returns exit code 0 if every fault behaved as configured. */
 async function benchOfFaults({ json }: BenchFlags): Promise<number> {
   const { folder, remove } = makeFolder();
   try {
@@ -130,7 +130,7 @@ async function benchOfFaults({ json }: BenchFlags): Promise<number> {
   }
 }
 
-/** The code says whether every count goes with the closed form. */
+/** Returns exit code 0 if every split-vote rate agrees with the closed-form prediction. */
 async function benchOfSplitVotes({ trials, json }: BenchFlags): Promise<number> {
   const count = wholeNumber('--trials', trials, 100, SPLIT_TRIALS_MAX);
   const counted = await countSplits(count, availableParallelism(), (one) =>
@@ -180,7 +180,10 @@ function describeTrace(result: TraceBench): string {
   ].join('\n');
 }
 
-/** In the data folder, where runs have their disks too: elsewhere a sync may cost nothing, or more. */
+/**
+ * Creates a scratch folder inside the data folder, where runs keep their disks. On another file system an
+ * fsync may be much faster or slower.
+ */
 function makeFolder(): Scratch {
   try {
     return makeScratch('bench', openDataRoot().folder);

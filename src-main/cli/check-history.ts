@@ -1,4 +1,4 @@
-/** `lab check-history`: whether a history that somebody recorded is linearizable. */
+/** `quorum-lab check-history`: checks whether a recorded history is linearizable. */
 import { Option, type Command } from 'commander';
 import { Malformed, Unfit } from '../checks/histories/history-call.ts';
 import { NoBeginning, type Interpretation } from '../checks/histories/interpret.ts';

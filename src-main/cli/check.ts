@@ -1,4 +1,4 @@
-/** `lab check`: every rule over a trace, and whether what its clients saw is linearizable. */
+/** `quorum-lab check`: checks every rule on a trace, and whether its client history is linearizable. */
 import path from 'node:path';
 import type { Command } from 'commander';
 import { LINEARIZABILITY, type RuleId } from '../checks/model/rule-book.ts';
@@ -50,7 +50,7 @@ async function check(file: string, { write, json, ...model }: CheckFlags): Promi
   }
 }
 
-/** Only where somebody sees it. */
+/** Shows progress, but only on a terminal. */
 function tell({ phase, share }: CheckProgress): void {
   if (!process.stderr.isTTY) return;
   const what = phase === 'rules' ? 'rules' : 'orders of operations';
@@ -61,10 +61,10 @@ async function keep(file: string, found: TraceCheck, reaper: Reaper): Promise<vo
   const reader = await ReaderProcess.open(file, reaper, { foreign: true });
   try {
     const [{ runId }, known] = await Promise.all([reader.query('info', {}), reader.query('findings', {})]);
-    // One finding is enough for a history without an order: a second search may name other operations.
+    // Keep only one linearizability finding, because a second search may cite different operations.
     const isTold = known.findings.some(({ rule }) => rule === LINEARIZABILITY);
     const findings = verdictOf(found).findings.filter(({ rule }) => !isTold || rule !== LINEARIZABILITY);
-    // Who has it written to wants it of this version.
+    // Findings can only be written to a trace in the current format.
     if (findings.length > 0 && isOfEarlierVersion(file)) await migrateTrace(file, file, reaper);
     await writeFindings(file, runId, findings, reaper);
   } catch (error) {
@@ -75,8 +75,8 @@ async function keep(file: string, found: TraceCheck, reaper: Reaper): Promise<vo
 }
 
 /**
- * Unknown is never a pass, except for what a kind of trace makes no claim about: a client history says nothing of the servers, and the trace of
- * a Raft library says nothing of clients.
+ * True if the check passed. An unknown verdict fails, unless this kind of trace cannot provide the evidence:
+ * a client history says nothing about servers, and a Raft library's trace says nothing about clients.
  */
 function isClean({ rules, linearizability, coverage }: TraceCheck): boolean {
   if (isProtocolTrace(coverage))
@@ -137,7 +137,7 @@ function inWords({
   ].join('\n');
 }
 
-/** The sentence, and below it the events that contradict each other. */
+/** Formats a finding, followed by the events that prove it. */
 function findingText({ rule, atNs: foundNs, text, evidence }: ShownFinding): string {
   const lines = evidence.map(
     ({ id, atNs, text: what }) => `  ${(atNs / 1e9).toFixed(6).padStart(12)}  ${id.padEnd(14)}  ${what}`,

@@ -1,4 +1,7 @@
-/** `lab experiment claims`: every claim of the source document put to the test, and the verdicts. */
+/**
+ * `quorum-lab experiment claims`: tests the claims from the introductory article on Paxos and Raft, and
+ * prints the verdicts.
+ */
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { claimFiles, type ClaimFile } from '../experiments/claims/claim-file.ts';
@@ -23,7 +26,7 @@ export interface ClaimsFlags {
   json?: boolean;
 }
 
-/** @returns the exit code: 0 when every claim could be judged, whatever became of it */
+/** Returns the exit code: 0 if every claim could be evaluated, whatever its verdict. */
 export async function experimentClaims(flags: ClaimsFlags): Promise<number> {
   const engine = engineAsked(flags);
   const chosen = claimsAsked(flags);

@@ -1,10 +1,13 @@
-/** Every command by its name. */
+/** The registry of CLI commands. */
 import type { Command } from 'commander';
 
-/** @param finish hears the exit code */
+/** Registers a command. `finish` receives its exit code. */
 export type AddCommand = (program: Command, finish: (code: number) => void) => void;
 
-/** Commands are loaded when they are asked for: all of them together take longer to load than most take to run. */
+/**
+ * The commands by name. They are loaded on demand, because loading all of them takes longer than most take to
+ * run.
+ */
 export const COMMANDS: Readonly<Record<string, () => Promise<AddCommand>>> = {
   run: async () => (await import('./run.ts')).addRun,
   simulate: async () => (await import('./simulate.ts')).addSimulate,

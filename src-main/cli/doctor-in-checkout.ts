@@ -1,4 +1,7 @@
-/** Questions of `lab doctor` that only a checkout needs: an installed lab brings its window, or shows it in a browser. */
+/**
+ * The checks of `quorum-lab doctor` that apply only to a source checkout. An installed lab includes its
+ * window or uses a browser.
+ */
 import path from 'node:path';
 import {
   binaryObstacle,

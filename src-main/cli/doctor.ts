@@ -1,4 +1,4 @@
-/** `lab doctor`: what this machine has and lacks, and the remedy. */
+/** `quorum-lab doctor`: checks this machine's prerequisites and suggests fixes. */
 import { closeSync, fsyncSync, openSync, readFileSync, statfsSync, writeSync } from 'node:fs';
 import { cpus, totalmem } from 'node:os';
 import path from 'node:path';
@@ -14,7 +14,7 @@ import { print, printJson } from './output.ts';
 import { pauseObstacle } from '../runtime/platform.ts';
 
 export interface Ailment {
-  /** needed: without it no cluster runs; optional: without it something is absent or slower. */
+  /** `needed`: clusters cannot run without it. `optional`: without it a feature is unavailable or slower. */
   weight: 'needed' | 'optional';
   what: string;
   ok: boolean;
@@ -22,7 +22,7 @@ export interface Ailment {
   remedy?: string;
 }
 
-/** The sources run as they are from 24 on; an installed lab is built. */
+/** Running the TypeScript sources directly needs Node.js 24. An installed lab is precompiled. */
 const NODE_MAJOR_MIN = isCheckout() ? 24 : 22;
 const FREE_BYTES_MIN = 1024 ** 3;
 const SYNCS = 50;
@@ -57,7 +57,7 @@ async function examine(): Promise<Ailment[]> {
     await ports(),
     pause(),
     window(),
-    // An installed command shows its window in a browser.
+    // The installed command shows its window in a browser, so it does not need Electron.
     ...(isCheckout() ? [await electronOfCheckout()] : []),
   ];
 }
@@ -124,7 +124,7 @@ function dataFolder(): Ailment {
   }
 }
 
-/** Writes one page and syncs it, as a node does for each group of entries. */
+/** Measures the time to write and fsync one page, as a node does for each batch of entries. */
 function disk(): Ailment {
   const finding = {
     weight: 'optional',

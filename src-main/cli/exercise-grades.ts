@@ -1,4 +1,7 @@
-/** `lab exercise grade`: what was met in attempts, from their traces and from the results that students handed in. */
+/**
+ * `quorum-lab exercise grade`: grades attempts from their traces and from the results files that students
+ * submit.
+ */
 import { readdirSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { ReaderProcess } from '../cluster/reader-process.ts';
@@ -17,7 +20,7 @@ import { formatNamed } from '../trace/model/file-formats.ts';
 import { print, printJson, progress, UsageError } from './output.ts';
 
 export interface GradeForm {
-  /** A file, or `-` for standard output. */
+  /** The CSV output file, or `-` for standard output. */
   readonly csv?: string;
   readonly each?: 'exercise' | 'objective';
   readonly json?: true;
@@ -27,7 +30,7 @@ interface Found extends GradedRun {
   readonly file: string;
 }
 
-/** @returns 0 where every attempt solved its exercise */
+/** Grades the given files and folders. Returns exit code 0 if every attempt solved its exercise. */
 export async function gradeFiles(
   given: readonly string[],
   known: readonly Exercise[],
@@ -41,7 +44,7 @@ export async function gradeFiles(
         if (file === one) throw error;
         return error.message;
       });
-      // In a folder there may be anything, and one bad file is no reason to leave out the others.
+      // A folder may contain unrelated files, and one bad file should not stop the others from being graded.
       if (typeof found !== 'string') {
         if ('seat' in found) handedIn.push({ file, student: found });
         else traces.push(found);
@@ -71,7 +74,10 @@ export async function gradeFiles(
   return results.length > 0 && results.every(({ solved }) => solved) ? 0 : 1;
 }
 
-/** What a trace says counts more than what somebody handed in. Traces of nobody who did are a seat without a code. */
+/**
+ * Merges graded traces into the submitted results. A trace overrides the submitted grade. Traces that match
+ * no submission are grouped under a seat with no code.
+ */
 function withTraces(handedIn: readonly Student[], traces: readonly Found[]): Student[] {
   const anew = new Map(traces.map(({ file: _, ...graded }) => [graded.runId, graded]));
   const students = handedIn.map((student) => ({
@@ -103,7 +109,7 @@ function filesIn(given: string): string[] {
   return files.sort().map((file) => path.join(given, file));
 }
 
-/** @returns why it is no attempt, in a sentence */
+/** Reads a trace or a results file. If it is not an attempt, returns a sentence that says why. */
 async function readOne(file: string, known: readonly Exercise[]): Promise<Found | Student | string> {
   if (!/\.json$/i.test(file)) return gradeFile(file, known);
   const text = readText(file);
@@ -142,7 +148,7 @@ export function gradeInWords(title: string, { solved, objectives, bonus }: Grade
   ].join('\n');
 }
 
-/** Asks a trace file, and closes it. */
+/** Opens a trace, runs `work` with a function that queries it, and closes the trace. */
 async function reading<T>(file: string, work: (ask: AskTrace) => Promise<T>): Promise<T> {
   const reaper = new Reaper();
   try {

@@ -1,4 +1,4 @@
-/** `lab exercise list|run|grade|check`: the exercises, done by the lab, graded and proved. */
+/** `quorum-lab exercise list|run|grade|check`: lists, plays, grades and verifies exercises. */
 import { existsSync } from 'node:fs';
 import { Option, type Command } from 'commander';
 import { readCourse, shippedCourse, type Course } from '../exercises/course.ts';
@@ -81,14 +81,14 @@ function open(name: string): Pick<Course, 'exercises'> {
   return isName ? { exercises: [shippedExercise(name)] } : readCourse(name);
 }
 
-/** The only one that is meant. */
+/** Opens a single exercise. Throws if the name refers to a pack of several. */
 function openOne(name: string): Exercise {
   const [exercise, ...others] = open(name).exercises;
   if (exercise !== undefined && others.length === 0) return exercise;
   throw new UsageError(`${name} is a pack of several exercises. Give the name of one of them.`);
 }
 
-/** Seeds of real processes, where the simulation cannot do it. */
+/** The number of seeds to try on real processes for an exercise that cannot be simulated. */
 const SEEDS_ON_PROCESSES = 3;
 
 function engineOf({ engine: asked }: Pick<EngineFlags, 'engine'>): Engine {

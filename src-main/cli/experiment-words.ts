@@ -1,4 +1,4 @@
-/** What came out of an experiment, as text for a terminal. */
+/** Formats the results of an experiment for the terminal. */
 import { MEASURES } from '../experiments/measures/measures.ts';
 import { effectSize } from '../experiments/model/effect-size.ts';
 import { SPLITS_EXPECTED } from '../experiments/model/results.ts';
@@ -9,7 +9,7 @@ import { table } from './output.ts';
 
 export interface Outcome {
   readonly points: readonly PointSummary[];
-  /** The point of the experiment that the others are compared with. */
+  /** The index of the grid point that the others are compared with. */
   readonly reference: number;
 }
 
@@ -19,7 +19,7 @@ export function describeOutcome(experiment: Experiment, { points, reference }: O
   const { title, engine, measures } = experiment;
   const [first = ''] = measures;
   const names = Object.keys(points[0]?.labels ?? {});
-  /** A row for each point, behind the values of its parameters. */
+  /** Builds a table with one row per grid point, starting with its parameter values. */
   const byPoint = (heading: readonly string[], cells: (point: PointSummary) => readonly Cell[]): string =>
     table([
       [...names, ...heading],
@@ -68,7 +68,7 @@ function intervals({ measures, quantiles }: Experiment, byPoint: ByPoint): strin
   );
 }
 
-/** For people who have never heard of either test. */
+/** Formats the statistical comparisons, with a legend for readers who do not know the tests. */
 function comparisons({ measures, points }: Experiment, reference: number, byPoint: ByPoint): string {
   const [first = ''] = measures;
   const unit = MEASURES.get(first)?.unit ?? 'count';
@@ -92,7 +92,7 @@ function comparisons({ measures, points }: Experiment, reference: number, byPoin
   ].join('\n');
 }
 
-/** What has to be known beside the figures of a point. */
+/** Returns the caveats for the results of a grid point. */
 function notes(point: PointSummary): string[] {
   const { labels, censored, censoredAt, failed, failure, noise, medianNotWithin, trials } = point;
   const where = Object.values(labels).join(', ') || 'all';
@@ -112,7 +112,7 @@ function notes(point: PointSummary): string[] {
   ];
 }
 
-/** `timers 0.1 ms late, 0.0 % of the CPU stolen`. */
+/** Formats machine noise, such as `timer lag 0.1 ms, CPU steal 0.0 %`. */
 export function noiseInWords(noise: NoiseFigures): string {
   return `timers ${lateness(noise)} late, ${inPercent(noise.stolen)} of the CPU stolen`;
 }

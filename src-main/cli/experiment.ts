@@ -1,4 +1,4 @@
-/** `lab experiment FILE|NAME`: a scenario many times over, and the figures that come out. */
+/** `quorum-lab experiment FILE|NAME`: runs a scenario many times and prints statistics. */
 import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
@@ -147,7 +147,11 @@ function withFlags(read: Experiment, { engine: name, trials, quantiles, only }: 
   return asked;
 }
 
-/** Only the points that all of these say. @param flag by which they were given */
+/**
+ * Restricts the experiment to the grid points that match all the given filters.
+ *
+ * @param flag The flag that supplied the filters, for error messages.
+ */
 function pointsWith(experiment: Experiment, flag: string, given: readonly string[] = []): Experiment {
   return given.reduce((some, one) => {
     const [, parameter, values] = /^([^=]+)=(.+)$/.exec(one) ?? [];
@@ -181,7 +185,10 @@ function openResults(file: string, experiment: Experiment, text: string): Result
   }
 }
 
-/** As it is printed: the first measure's figures in the row itself, the others' under `measures`. */
+/**
+ * Builds the `--json` output. The statistics of the first measure are in the row itself, and the others are
+ * under `measures`.
+ */
 function inJson(
   name: string,
   { title, engine, seed, measures, rows, points: all }: Experiment,

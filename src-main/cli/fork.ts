@@ -1,4 +1,7 @@
-/** `lab fork TRACE --at 12.4s`: goes on from a moment of a recorded run, with other faults or timers. */
+/**
+ * `quorum-lab fork TRACE --at 12.4s`: continues a recorded run from a point in time with different faults or
+ * timers.
+ */
 import { existsSync, realpathSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import type { Command } from 'commander';
@@ -50,16 +53,16 @@ interface ForkFlags {
   json?: boolean;
 }
 
-/** How a fork came out, as it is printed. */
+/** The printed result of a fork. */
 interface Report {
   readonly ok: boolean;
   readonly engine: 'process' | 'simulation';
   readonly runId: string;
   readonly forkedFrom: { readonly runId: string; readonly title: string; readonly atNs: number };
   readonly trace: string;
-  /** Sentences: what was there and is not in the new run. */
+  /** Sentences that describe state of the original run that was not restored. */
   readonly notRestored: readonly string[];
-  /** What was found to be the same, in a sentence. */
+  /** A sentence that describes what was verified to match the original run. */
   readonly same: string;
   /** Why a simulated run was restored on real processes instead of replayed. */
   readonly replayMismatch?: string;
@@ -120,7 +123,7 @@ interface Asked {
   readonly reaper: Reaper;
 }
 
-/** @param to where the new trace is to go */
+/** @param to The path of the new trace. */
 async function momentOf(
   traceFile: string,
   atNs: number,
@@ -131,7 +134,7 @@ async function momentOf(
     throw new UsageError(`There is no file ${traceFile}. Name a trace, which ends in .qlab.`);
   if (to !== undefined && existsSync(to) && realpathSync.native(to) === realpathSync.native(traceFile))
     throw new UsageError(`--trace: ${to} is the run that is forked, and stays as it is. Name another file.`);
-  // The trace of a run that was cut off first takes in what its spools still hold.
+  // If the run ended abruptly, first record the events that are still in its spools.
   await new Recordings(openDataRoot().recordings).finish(traceFile, reaper);
   const reader = await ReaderProcess.open(traceFile, reaper, { foreign: true });
   try {
@@ -141,7 +144,7 @@ async function momentOf(
   }
 }
 
-/** What is to be replayed; undefined: a new cluster is started. */
+/** Returns what to replay in the simulation, or undefined if the fork runs on real processes. */
 function engineOf(engine: string | undefined, { info, traceFile }: Moment): Replay | undefined {
   if (engine === 'process') return undefined;
   if (engine !== undefined && engine !== 'simulation')
@@ -228,7 +231,7 @@ async function ofScenario(
   };
 }
 
-/** `work` is told where the trace of its simulation goes. */
+/** Runs `work` with a function that returns the path for the simulation's trace. */
 async function inPlace<T>(
   flags: ForkFlags,
   work: (place: (header: { readonly runId: string }) => string) => Promise<T>,
@@ -249,7 +252,7 @@ function actionsOf(file: string): Action[] {
   }
 }
 
-/** @param actions the contents of `--scenario`, if that file is a list of actions */
+/** @param actions The contents of `--scenario`, if that file is a list of actions. */
 async function onProcesses(moment: Moment, asked: Asked, actions?: readonly Action[]): Promise<Report> {
   const { flags, forNs, seed, options, reaper } = asked;
   const given =
@@ -321,7 +324,7 @@ async function onProcesses(moment: Moment, asked: Asked, actions?: readonly Acti
   }
 }
 
-/** Clients do what they did, and nothing else happens. */
+/** Returns the default scenario: the clients continue their workload and nothing else happens. */
 function waiting({ header, fork }: PreparedFork, forNs: number | undefined): Scenario {
   const { workload, nodes } = fork.restoration;
   const idle = parseScenario(

@@ -1,12 +1,18 @@
-/** Work that Ctrl-C ends in order, and tells meanwhile how far it is. */
+/** Graceful shutdown on Ctrl+C, and progress reporting for long commands. */
 import type { ExperimentProgress } from '../experiments/trials/run-experiment.ts';
 import { wholeSpanText } from '../trace/model/amounts.ts';
 import { progress } from './output.ts';
 
-/** One Ctrl-C may come twice: from the terminal, which tells its whole group, and from npm, which hands it on. */
+/**
+ * Signals within this interval count as one. A single Ctrl+C can arrive twice: from the terminal, which
+ * signals the whole process group, and from npm, which forwards it.
+ */
 const SAME_MS = 500;
 
-/** Calls `end` on Ctrl-C or when the system asks; once more, and the process ends at once. @returns what stops listening */
+/**
+ * Calls `end` on the first SIGINT or SIGTERM, and exits immediately on a second one. Returns a function that
+ * removes the handlers.
+ */
 export function onInterrupt(end: () => void): () => void {
   let askedMs: number | undefined;
   const interrupt = (): void => {
@@ -38,7 +44,7 @@ export async function interruptible<T>(work: (signal: AbortSignal) => Promise<T>
 
 const TELL_MS = 1_000;
 
-/** Once a second at most, and at the end. */
+/** Returns a function that prints experiment progress at most once per second, and on completion. */
 export function teller(): (at: ExperimentProgress, what?: string) => void {
   let toldMs = -Infinity;
   return ({ done, wanted, secondsLeft }, what) => {

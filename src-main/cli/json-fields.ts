@@ -1,4 +1,4 @@
-/** The fields that `--json` prints, in words: the manual's tables are made of them. */
+/** Descriptions of the `--json` output fields. The tables in the manual are generated from them. */
 import type { Throughput, TracedLevel } from '../bench/throughput.ts';
 import type { TraceBench } from '../bench/traces.ts';
 import type { ScenarioResult } from '../scenarios/judge.ts';

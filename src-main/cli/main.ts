@@ -1,12 +1,12 @@
 #!/usr/bin/env node
 /**
- * The command line's entry: `npm run -s lab -- <command>` in a checkout, `quorum-lab <command>` when installed. It imports nothing before
- * it has looked at the Node that runs it: an earlier one crashes when it loads SQLite.
+ * The CLI entry point: `npm run -s lab -- <command>` in a checkout, `quorum-lab <command>` when installed. It
+ * checks the Node.js version before importing anything, because older versions crash when they load SQLite.
  */
 const NODE_MIN = [22, 14] as const;
 
 const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
-// The desktop app brings a runtime and an SQLite that suit each other.
+// The desktop app bundles a runtime that matches its SQLite build.
 const isOwnRuntime = process.versions['electron'] !== undefined;
 if (!isOwnRuntime && (major < NODE_MIN[0] || (major === NODE_MIN[0] && minor < NODE_MIN[1]))) {
   process.stderr.write(

@@ -1,10 +1,10 @@
-/** Flags that say what a history was recorded of. */
+/** The flags that select the model for checking a history. */
 import { Option } from 'commander';
 import type { Interpretation } from '../checks/histories/interpret.ts';
 import { parseValue } from '../checks/histories/values.ts';
 import { MODEL_NAMES } from '../checks/model/linearizability/models/index.ts';
 
-/** In place of the name of a model. */
+/** The `--model` value that asks for the model to be inferred. */
 const FITTING = 'auto';
 
 export interface ModelFlags {

@@ -6,12 +6,15 @@ import { useCursorStore } from '../../stores/cursor.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { formatMoment } from '../../wording/time.ts';
 
-/** The events that contradict each other, in order of time. Pressing one puts the cursor there and selects it. */
+/**
+ * Lists the events that prove a finding, in time order. Clicking one moves the cursor to it and selects it.
+ */
 const props = defineProps<{ events: readonly EventId[]; evidence?: readonly Evidence[] | undefined }>();
 
 const cursor = useCursorStore();
 const selection = useSelectionStore();
-// What a trace tells of its findings are ids; a check says the events in words.
+// Findings stored in a trace have only event ids, so their descriptions must be queried. A full check
+// includes them.
 const asked = props.evidence ? [] : props.events.map((id) => useAsked('event', () => ({ id })));
 const rows = computed(() => {
   const told = asked.flatMap(({ answer }) => {

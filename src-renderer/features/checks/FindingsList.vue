@@ -11,7 +11,7 @@ import EvidenceRows from './EvidenceRows.vue';
 import { useFindingOnTimeline } from './finding-on-timeline.ts';
 import type { ListedFinding } from './known-checks.ts';
 
-/** What was found broken, in order of time, each with what shows it. */
+/** Lists the findings in time order, each with its evidence. */
 const props = defineProps<{
   findings: readonly ListedFinding[];
   explanation: Explanation | null;
@@ -27,11 +27,11 @@ const list = useTemplateRef('list');
 const rows = computed(() => (all.value ? props.findings : props.findings.slice(0, SHOWN)));
 const hidden = computed(() => props.findings.length - rows.value.length);
 
-/** The finding that the explanation explains. */
+/** True for the linearizability finding that `explanation` describes. */
 function isExplained({ rule, atNs }: ListedFinding): boolean {
   return rule === LINEARIZABILITY && props.explanation?.failsAt === atNs;
 }
-/** The event or operation that is selected shows it. */
+/** True if the finding's event or operation is selected. */
 function isShown({ event, operation }: ListedFinding): boolean {
   const id = selection.item?.id;
   return id !== undefined && (id === event || id === operation);

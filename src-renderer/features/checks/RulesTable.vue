@@ -8,7 +8,10 @@ import { ruleIdsOf, ruleSection, ruleText } from '../../wording/verdicts.ts';
 import type { RuleRow } from './known-checks.ts';
 import VerdictMark from './VerdictMark.vue';
 
-/** Every rule with its verdict, what it says, and how much was looked at. Before a check the rules stand there without one. */
+/**
+ * Lists every rule with its verdict, its statement and the number of comparisons made. Before a check, the
+ * rules have no verdict.
+ */
 const props = defineProps<{ rules: readonly RuleRow[] }>();
 const emit = defineEmits<{ findings: [rule: string] }>();
 

@@ -7,7 +7,10 @@ import { ruleName } from '../../wording/verdicts.ts';
 import { useChecksStore } from './checks-store.ts';
 import EvidenceRows from './EvidenceRows.vue';
 
-/** The finding that the selected event or operation shows: what is wrong stays in sight while one looks at how it came about. */
+/**
+ * Shows the finding that involves the selected event or operation, so that it stays visible while the user
+ * investigates the cause.
+ */
 const checks = useChecksStore();
 const selection = useSelectionStore();
 const finding = computed(() => {

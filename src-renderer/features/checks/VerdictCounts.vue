@@ -6,7 +6,7 @@ import { OUTCOMES } from '../../wording/verdicts.ts';
 import type { RuleRow } from './known-checks.ts';
 import VerdictMark from './VerdictMark.vue';
 
-/** How many rules have each outcome. */
+/** Shows the number of rules with each outcome. */
 const props = defineProps<{ rules: readonly RuleRow[] }>();
 const counts = computed(() => {
   const byOutcome = countOutcomes(props.rules);

@@ -3,7 +3,9 @@ import { Check, CircleQuestionMark, Minus, X } from '@lucide/vue';
 import { computed } from 'vue';
 import type { RuleOutcome } from '../../../src-main/api/index.ts';
 
-/** The outcome of a rule, as an icon, a word and a colour. null: not checked yet. */
+/**
+ * Shows the outcome of a rule as an icon, a word and a colour. Null means that it has not been checked yet.
+ */
 const props = defineProps<{ outcome: RuleOutcome | null }>();
 
 const FORMS = {

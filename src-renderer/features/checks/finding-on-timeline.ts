@@ -5,11 +5,14 @@ import { useViewStore } from '../../stores/view.ts';
 import type { ListedFinding } from './known-checks.ts';
 import { selectedBy } from './known-checks.ts';
 
-/** A finding's events further apart than this would be dots. */
+/** The widest time range to show for a finding. In a wider one its events would shrink to dots. */
 const FINDING_NS_MAX = 20e9;
 const FINDING_NS_MIN = 1e6;
 
-/** Shows what a check found broken in the Timeline, the cursor where it shows; what led there is in sight as far as it is near. */
+/**
+ * Returns a function that shows a finding in the Timeline, with the cursor at the violation and the recent
+ * events that led to it in view.
+ */
 export function useFindingOnTimeline(): (finding: ListedFinding) => void {
   const cursor = useCursorStore();
   const selection = useSelectionStore();

@@ -1,4 +1,4 @@
-/** Rules and findings as they are listed, put together from all that is known of them. Pure. */
+/** Merges the full check, the live checker and the recorded findings into the rows of the Checks view. */
 import type {
   Evidence,
   FindingRow,
@@ -13,26 +13,29 @@ import type { SelectedItem } from '../../stores/selection.ts';
 import { OUTCOMES, RULE_IDS } from '../../wording/verdicts.ts';
 
 export interface RuleRow extends LiveRule {
-  /** Why it is unknown. */
+  /** Why the verdict is unknown. */
   readonly reason: string | null;
-  /** What was measured besides, a sentence. */
+  /** A sentence with additional measurements, such as staleness. */
   readonly measured?: string;
 }
 
 export interface ListedFinding extends FindingRow {
-  /** `events` in words; absent where only the ids are known. */
+  /** Descriptions of `events`. Absent if only their ids are known. */
   readonly evidence?: readonly Evidence[];
-  /** Where the clients saw it: the operation that no order has a place for. */
+  /** For a linearizability finding, the operation that fits no valid order. */
   readonly operation?: OperationId;
 }
 
-/** What stands for a finding when it is selected. */
+/** Returns the item to select for a finding. */
 export function selectedBy({ event, operation }: ListedFinding): SelectedItem | null {
   if (operation !== undefined) return { kind: 'operation', id: operation };
   return event === null ? null : { kind: 'event', id: event };
 }
 
-/** Sorted by outcome, violated rules first, then in the order of the documentation. What is live is newer than any check. */
+/**
+ * Returns the rules sorted by outcome, violated rules first, then in documentation order. Live results take
+ * precedence because they are newer than any check.
+ */
 export function ruleRows(check: TraceCheck | null, live: LiveChecks | null): readonly RuleRow[] {
   const reasons = new Map(check?.rules.map(({ id, reason }) => [id, reason]));
   const known: readonly RuleRow[] = live?.rules.map((rule) => ({
@@ -62,7 +65,7 @@ function linearizabilityRow({ linearizability }: TraceCheck): RuleRow {
   };
 }
 
-/** In order of time: what the check found, and what stands in the trace besides. */
+/** Merges the findings of the check with those stored in the trace, in time order. */
 export function allFindings(
   check: TraceCheck | null,
   recorded: readonly FindingRow[],
@@ -71,7 +74,7 @@ export function allFindings(
   const contradiction = check === null ? null : contradictionFound(check);
   if (contradiction !== null) found.push(contradiction);
   const known = new Set(found.map(placeOf));
-  // Whoever looked while the run went on may have seen the same at another moment.
+  // The live checker may have reported the same violation with a different timestamp.
   const said = new Set(found.map(({ rule, text }) => `${rule} ${text}`));
   const others = recorded.filter(
     (finding) =>
@@ -86,7 +89,10 @@ function placeOf({ rule, atNs }: FindingRow): string {
   return `${rule} ${atNs}`;
 }
 
-/** Who looked while the run went on may have named other operations of the same contradiction. */
+/**
+ * True if a recorded finding falls within the check's contradiction. The live checker may have cited other
+ * operations of the same violation.
+ */
 function isExplainedBy(check: TraceCheck | null, { rule, atNs }: FindingRow): boolean {
   const few = check?.linearizability.explanation?.contradiction ?? [];
   return (
