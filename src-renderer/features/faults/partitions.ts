@@ -55,7 +55,7 @@ export function cutOf(preset: Exclude<Preset, 'groups'>, nodes: readonly NodeId[
     case 'isolate-leader':
       return cutOfGroups([[chosen], others], nodes);
     case 'one-way':
-      return { links: linksBetween([chosen], others), shape: `nobody hears ${chosen}` };
+      return { links: linksBetween([chosen], others), shape: `one-way from ${chosen}` };
   }
 }
 
