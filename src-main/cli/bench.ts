@@ -42,21 +42,21 @@ export function addBench(program: Command, finish: (code: number) => void): void
   program
     .command('bench')
     .description(
-      'Measure this machine. NAME is throughput: puts a second on real processes, traced and not; trace: how fast a long trace is recorded, opened and asked; faults: whether delay, loss, partition and rate limit do what they say; or split-votes: whether simulated elections split as often as the closed form says.',
+      'Benchmark this machine. throughput: puts per second on real processes, with and without tracing. trace: how fast a long trace is recorded, opened and queried. faults: whether delay, loss, partitions and rate limits behave as configured. split-votes: whether the simulated split-vote rate matches the closed-form prediction.',
     )
     .argument('<name>', 'throughput, trace, faults or split-votes')
-    .option('--nodes <n>', 'size of the cluster', '3')
-    .option('--clients <list>', 'closed-loop clients, one measuring each', '1,16,64,256')
-    .option('--seconds <n>', 'how long each measuring lasts', '5')
+    .option('--nodes <n>', 'number of nodes', '3')
+    .option('--clients <list>', 'numbers of closed-loop clients, each measured separately', '1,16,64,256')
+    .option('--seconds <n>', 'duration of each measurement', '5')
     .option('--profile <name>', 'timers and options', 'raft-paper')
     .option(
       '--protocol <protocol>',
       `throughput: ${Object.keys(PROTOCOLS).join(' or ')} (default: the profile's)`,
     )
-    .option('--events <n>', 'trace: how long the trace is', '1000000')
+    .option('--events <n>', 'trace: number of events', '1000000')
     .option('--seed <n>', 'trace: seed of the simulated run', '7')
-    .option('--trials <n>', 'split-votes: elections of each cluster', '100000')
-    .option('--keep <file>', 'trace: leave the trace here')
+    .option('--trials <n>', 'split-votes: number of elections per cluster', '100000')
+    .option('--keep <file>', 'trace: save the trace to this file')
     .option('--json', 'print one JSON object')
     .action(async (name: string, flags: BenchFlags) => finish(await bench(name, flags)));
 }
@@ -66,7 +66,7 @@ async function bench(name: string, flags: BenchFlags): Promise<number> {
   if (name === 'faults') return benchOfFaults(flags);
   if (name === 'split-votes') return benchOfSplitVotes(flags);
   if (name !== 'throughput')
-    throw new UsageError(`There is no bench "${name}"; there are throughput, trace, faults and split-votes.`);
+    throw new UsageError(`Unknown benchmark "${name}". Use throughput, trace, faults or split-votes.`);
   const nodes = wholeNumber('--nodes', flags.nodes, NODES_MIN, NODES_MAX);
   const seconds = wholeNumber('--seconds', flags.seconds, 1, SECONDS_MAX);
   const clients = flags.clients
@@ -79,7 +79,9 @@ async function bench(name: string, flags: BenchFlags): Promise<number> {
   if (leftOut !== undefined) progress(leftOut);
   const { folder, remove } = makeFolder();
   const ended = new AbortController();
-  const deafen = onInterrupt(() => ended.abort(new Error('The bench was interrupted; nothing is reported.')));
+  const deafen = onInterrupt(() =>
+    ended.abort(new Error('The benchmark was interrupted, so there are no results.')),
+  );
   try {
     const plan = { nodes, clients, seconds, warmUpSeconds: WARM_UP_SECONDS, profile, protocol, folder };
     const result = await measureThroughput(plan, (mode, level) => progress(line(mode, level)), ended.signal);
@@ -134,7 +136,9 @@ async function benchOfFaults({ json }: BenchFlags): Promise<number> {
 async function benchOfSplitVotes({ trials, json }: BenchFlags): Promise<number> {
   const count = wholeNumber('--trials', trials, 100, SPLIT_TRIALS_MAX);
   const counted = await countSplits(count, availableParallelism(), (one) =>
-    progress(`${one.alive} of ${one.servers} servers: ${one.splits} of ${one.trials} elections split`),
+    progress(
+      `${one.alive} of ${one.servers} servers up: ${one.splits} of ${one.trials} elections had a split vote`,
+    ),
   );
   if (json) printJson({ trials: count, clusters: counted });
   else print(describeSplits(counted));
@@ -144,10 +148,10 @@ async function benchOfSplitVotes({ trials, json }: BenchFlags): Promise<number> 
 function describeSplits(counted: readonly CountedSplits[]): string {
   const percent = (share: number): string => `${(share * 100).toFixed(2)} %`;
   return table([
-    ['servers', 'up', 'latency', 'counted', 'between', 'expected', ''],
+    ['servers', 'up', 'latency', 'measured', 'interval', 'expected', ''],
     ...counted.map(({ servers, alive, latency, splitVoteRate, from, to, expected, holds }) => [
       ...[servers, alive, percent(latency), percent(splitVoteRate)],
-      ...[`${percent(from)} and ${percent(to)}`, percent(expected), holds ? 'holds' : 'DOES NOT HOLD'],
+      ...[`${percent(from)} to ${percent(to)}`, percent(expected), holds ? 'holds' : 'DOES NOT HOLD'],
     ]),
   ]);
 }
@@ -155,11 +159,11 @@ function describeSplits(counted: readonly CountedSplits[]): string {
 function describeFaults({ delay, loss, oneWay, rate }: FaultBench): string {
   const { along, back } = oneWay;
   return table([
-    ['fault', 'asked', 'measured', 'messages'],
+    ['fault', 'configured', 'measured', 'messages'],
     ['delay', '20 ± 5 ms', `${ms(delay.meanMs)} ± ${ms(delay.deviationMs)} ms`, delay.messages],
     ['loss', '10 %', `${(loss.share * 100).toFixed(2)} %`, loss.messages],
-    ['partition', 'nothing along', `${along.delivered} delivered`, along.messages],
-    ['', 'everything back', `${back.delivered} delivered`, back.messages],
+    ['partition', 'forward blocked', `${along.delivered} delivered`, along.messages],
+    ['', 'reverse open', `${back.delivered} delivered`, back.messages],
     ['rate', `${rate.bytesPerSecond} B/s`, `${whole(rate.measuredBytesPerSecond)} B/s`, ''],
   ]);
 }
@@ -168,7 +172,7 @@ function describeTrace(result: TraceBench): string {
   const { events, bytesPerEvent, openMs, stateAtMsP95, zooms, verifyMBPerSecond } = result;
   return [
     `${events} events, ${bytesPerEvent} bytes each`,
-    `recorded  ${result.recordEventsPerSecond} events/s (${result.recordEventsPerProcessorSecond} a second of processor time)`,
+    `recorded  ${result.recordEventsPerSecond} events/s (${result.recordEventsPerProcessorSecond} per second of CPU time)`,
     `opened    ${ms(openMs)} ms`,
     `state at  ${ms(stateAtMsP95)} ms p95`,
     `verified  ${whole(verifyMBPerSecond)} MB/s`,
@@ -211,9 +215,9 @@ function describe(result: Throughput): string {
       bare === undefined ? '-' : (level.opsPerSecond / bare.opsPerSecond).toFixed(2),
     ];
   });
-  const heading = ['clients', 'puts/s', 'p50 ms', 'p99 ms', 'untraced', 'p50 ms', 'p99 ms', 'share'];
+  const heading = ['clients', 'puts/s', 'p50 ms', 'p99 ms', 'untraced', 'p50 ms', 'p99 ms', 'ratio'];
   return [
-    `Puts of ${valueBytes} bytes to ${nodes} nodes of ${protocolName(protocol)} (profile ${profile}), ${seconds} s each, on ${machine.cores} × ${machine.cpu}`,
+    `Puts of ${valueBytes} bytes to ${nodes} ${protocolName(protocol)} nodes (profile ${profile}), ${seconds} s per measurement, on ${machine.cores} × ${machine.cpu}`,
     '',
     table([heading, ...rows]),
   ].join('\n');

@@ -21,13 +21,15 @@ interface Flags {
 export function addCheckHistory(program: Command, finish: (exit: number) => void): void {
   program
     .command('check-history <file>')
-    .description('Judges whether a recorded history of client operations is linearizable.')
+    .description('Check whether a recorded history of client operations is linearizable.')
     .addOption(
-      new Option('--format <format>', 'how it is written, if it does not show').choices(HISTORY_FORMATS),
+      new Option('--format <format>', 'file format (default: detected from the contents)').choices(
+        HISTORY_FORMATS,
+      ),
     )
     .addOption(modelOption())
     .option(...INITIAL_OPTION)
-    .option('--seconds <n>', 'give up as unknown after this long', '60')
+    .option('--seconds <n>', 'time limit, after which the verdict is unknown', '60')
     .option('--json', 'print one JSON object')
     .action(async (file: string, flags: Flags) => finish(await checkHistory(file, flags)));
 }
@@ -52,9 +54,9 @@ async function checkHistory(
       explanation,
     });
   else {
-    const by = judged.model === null ? '' : `, judged as ${judged.model}`;
+    const by = judged.model === null ? '' : `, using the ${judged.model} model`;
     print(`${file}: ${verdict}, ${calls} operations on ${keys} keys in ${ms} ms${by}`);
-    if (reason !== undefined) progress(`It is unknown because ${reason}.`);
+    if (reason !== undefined) progress(`The verdict is unknown because ${reason}.`);
     if (explanation !== null) print(explanation.text);
   }
   return verdict === 'linearizable' ? 0 : 1;
@@ -83,8 +85,8 @@ async function judgeFile(
     const line = error.call.line ?? 1;
     const remedy =
       error instanceof Malformed
-        ? 'Write what is expected and what is to be, as [1 2].'
-        : 'Leave --model out, name the one that was tested, or mend the line.';
+        ? 'Write the expected value and the new value, such as [1 2].'
+        : 'Remove --model, specify the model that was tested, or fix the line.';
     throw new UsageError(refused(file, line, error.message, remedy).message);
   }
 }

@@ -21,10 +21,10 @@ import { print, printJson, table, UsageError } from './output.ts';
 export function addCheck(program: Command, finish: (exit: number) => void): void {
   program
     .command('check <trace>')
-    .description('Checks the invariants of a trace, and that its clients saw one linearizable store.')
+    .description('Check the invariants of a trace and the linearizability of its client history.')
     .addOption(modelOption())
     .option(...INITIAL_OPTION)
-    .option('--write', 'write what is found into the trace, where it does not stand yet')
+    .option('--write', 'save new findings in the trace')
     .option('--json', 'print one JSON object')
     .action(async (trace: string, flags: CheckFlags) => finish(await check(path.resolve(trace), flags)));
 }
@@ -53,7 +53,7 @@ async function check(file: string, { write, json, ...model }: CheckFlags): Promi
 /** Shows progress, but only on a terminal. */
 function tell({ phase, share }: CheckProgress): void {
   if (!process.stderr.isTTY) return;
-  const what = phase === 'rules' ? 'rules' : 'orders of operations';
+  const what = phase === 'rules' ? 'rules' : 'linearizability';
   process.stderr.write(`\r${what}: ${Math.floor(100 * share)} %${share === 1 ? '\n' : '  '}`);
 }
 
@@ -113,19 +113,21 @@ function inWords({
     .toSorted((a, b) => a.atNs - b.atNs)
     .map(findingText);
   const more = rules.flatMap(({ id, violations, findings: { length } }) =>
-    violations > length ? [`${id} was broken ${violations} times; the first ${length} are told.`] : [],
+    violations > length
+      ? [`${id} was violated ${violations} times; only the first ${length} are shown.`]
+      : [],
   );
   const doubts = rules.flatMap((rule) =>
     rule.verdict === 'unknown'
-      ? [`${rule.id} is unknown: ${rule.reason ?? 'not everything could be seen'}.`]
+      ? [`${rule.id} is unknown: ${rule.reason ?? 'the evidence is incomplete'}.`]
       : [],
   );
   return [
     table(rows),
     isToldLive
-      ? `${events} events and ${operations} operations on ${keys} keys were checked while the run went on. Only windows of it were kept, so that cannot be done again.`
-      : `${events} events and ${operations} operations on ${keys} keys in ${spanText(ms * 1e6)}.`,
-    ...(model === null || model === 'kv' ? [] : [`What the clients saw was judged as ${model}.`]),
+      ? `${events} events and ${operations} operations on ${keys} keys were checked during the run. The check cannot be repeated, because only time windows of the run were kept.`
+      : `Checked ${events} events and ${operations} operations on ${keys} keys in ${spanText(ms * 1e6)}.`,
+    ...(model === null || model === 'kv' ? [] : [`The client history was checked with the ${model} model.`]),
     ...(staleness === null ? [] : [`Stale reads: ${stalenessText(staleness, wordsOf(protocol))}`]),
     ...findings,
     ...more,
@@ -139,8 +141,6 @@ function inWords({
 
 /** Formats a finding, followed by the events that prove it. */
 function findingText({ rule, atNs: foundNs, text, evidence }: ShownFinding): string {
-  const lines = evidence.map(
-    ({ id, atNs, text: what }) => `  ${(atNs / 1e9).toFixed(6).padStart(12)}  ${id.padEnd(14)}  ${what}`,
-  );
+  const lines = evidence.map(({ atNs, text: what }) => `  ${(atNs / 1e9).toFixed(6).padStart(12)}  ${what}`);
   return ['', `${(foundNs / 1e9).toFixed(3)} s  ${rule}: ${text}`, ...lines].join('\n');
 }

@@ -41,7 +41,7 @@ export async function experimentClaims(flags: ClaimsFlags): Promise<number> {
     throw error instanceof ResultsRefused ? new UsageError(error.message) : error;
   });
   if (reports.length < claims.length) {
-    progress(`Interrupted. What is done stands in ${folder}; the same command goes on from there.`);
+    progress(`Interrupted. The results so far are in ${folder}. Run the same command again to resume.`);
     return 1;
   }
   if (flags.json) printJson({ claims: reports, results: folder });
@@ -52,25 +52,25 @@ export async function experimentClaims(flags: ClaimsFlags): Promise<number> {
 function engineAsked({ engine: name }: ClaimsFlags): Engine | undefined {
   const engine = ENGINES.find((known) => known === name);
   if (name === undefined || engine !== undefined) return engine;
-  throw new UsageError(`There is no engine "${name}"; there are ${ENGINES.join(' and ')}.`);
+  throw new UsageError(`Unknown engine "${name}". Use ${ENGINES.join(' or ')}.`);
 }
 
 function claimsAsked({ trials, quantiles, against, only = [] }: ClaimsFlags): ClaimFile[] {
   if ([trials, quantiles, against].some((flag) => flag !== undefined))
     throw new UsageError(
-      'Each claim says how many trials it takes and what is looked at: leave --trials, --quantiles and --against away.',
+      'Each claim defines its own trials and statistics. Remove --trials, --quantiles and --against.',
     );
   const all = claimFiles();
   const ids = all.map(({ claim }) => claim.id);
   const asked = only.flatMap((given) => {
     const [, list] = /^claim=(.+)$/.exec(given) ?? [];
     if (list === undefined)
-      throw new UsageError(`--only ${given}: write claims, such as claim=${ids[0] ?? ''}.`);
+      throw new UsageError(`--only ${given}: select claims by id, such as claim=${ids[0] ?? ''}.`);
     return list.split(',');
   });
   const unknown = asked.find((id) => !ids.includes(id));
   if (unknown !== undefined)
-    throw new UsageError(`There is no claim "${unknown}"; there are ${ids.join(', ')}.`);
+    throw new UsageError(`Unknown claim "${unknown}". Available claims: ${ids.join(', ')}.`);
   return asked.length === 0 ? all : all.filter(({ claim }) => asked.includes(claim.id));
 }
 
@@ -113,8 +113,8 @@ function inWords({
   const number = (some: number): string => String(Number(some.toPrecision(4)));
   const range = from === null || to === null || from === to ? '' : ` (${number(from)} to ${number(to)})`;
   const judged =
-    wanted === null ? '' : `; wanted ${wanted}: ${met === null ? 'unknown' : met ? 'yes' : 'no'}`;
-  const unknown = met === null ? 'unknown' : 'given up before it came';
+    wanted === null ? '' : `; expected ${wanted}: ${met === null ? 'unknown' : met ? 'met' : 'not met'}`;
+  const unknown = met === null ? 'unknown' : 'timed out';
   return [
     `${text}${at === '' ? '' : `, ${at}`}: ${value === null ? unknown : `${number(value)}${of}`}${range}${judged}`,
     ` [${trials} trials, ${engine}${noise === null ? '' : `; ${noiseInWords(noise)}`}]`,

@@ -22,21 +22,21 @@ export async function electronOfCheckout(): Promise<Ailment> {
       ...finding,
       ok: false,
       found: obstacle.reason,
-      remedy: `To mend it, ${obstacle.remedy}; without it, "npm start" serves a browser.`,
+      remedy: `To fix this, ${obstacle.remedy}. Until then, "npm start" serves the window to a browser.`,
     };
   if (!binary)
     return {
       ...finding,
       ok: false,
       found: 'its binary has not been downloaded yet',
-      remedy: 'Run "npm start", which downloads it.',
+      remedy: 'Run "npm start" to download it.',
     };
   if (!binary.found)
-    return { ...finding, ok: false, found: binary.reason, remedy: `To mend it, ${binary.remedy}.` };
+    return { ...finding, ok: false, found: binary.reason, remedy: `To fix this, ${binary.remedy}.` };
   const stopped =
     (await sandboxObstacle(thisMachine, binary.executable)) ??
     (await binaryObstacle(thisMachine, binary.executable));
   if (stopped)
-    return { ...finding, ok: false, found: stopped.reason, remedy: `To mend it, ${stopped.remedy}.` };
+    return { ...finding, ok: false, found: stopped.reason, remedy: `To fix this, ${stopped.remedy}.` };
   return { ...finding, ok: true, found: binary.executable };
 }

@@ -31,7 +31,7 @@ const SYNC_MS_SLOW = 20;
 export function addDoctor(program: Command, finish: (code: number) => void): void {
   program
     .command('doctor')
-    .description('Say what this machine has and lacks, and the remedy.')
+    .description('Check that this machine can run the lab, and suggest fixes.')
     .option('--json', 'print one JSON object')
     .action(async (flags: { json?: boolean }) => {
       const findings = await examine();
@@ -43,7 +43,7 @@ export function addDoctor(program: Command, finish: (code: number) => void): voi
 }
 
 function line({ ok, weight, what, found, remedy }: Ailment): string {
-  const mark = ok ? 'ok     ' : weight === 'needed' ? 'LACKING' : 'absent ';
+  const mark = ok ? 'ok     ' : weight === 'needed' ? 'MISSING' : 'warning';
   return `${mark}  ${what}: ${found}${ok || !remedy ? '' : `\n         ${remedy}`}`;
 }
 
@@ -70,8 +70,8 @@ function nodeVersion(): Ailment {
     ok: major >= NODE_MAJOR_MIN,
     found: process.versions.node,
     remedy: isCheckout()
-      ? 'Run commands through npm (npm run -s lab -- …), which brings its own Node, or install Node 24 or newer.'
-      : 'Install a newer Node.js.',
+      ? 'Run commands through npm (npm run -s lab -- …), which provides its own Node.js, or install Node.js 24 or newer.'
+      : 'Install a newer version of Node.js.',
   };
 }
 
@@ -80,11 +80,11 @@ function processors(): Ailment {
   const gib = (totalmem() / 1024 ** 3).toFixed(1);
   return {
     weight: 'optional',
-    what: 'Processors',
+    what: 'CPUs',
     ok: all.length >= 2,
     found: `${all.length} × ${all[0]?.model.trim() ?? 'unknown'}, ${gib} GiB of memory`,
     remedy:
-      'With one processor the nodes of a cluster delay one another; use slower timers (the profile "workshop").',
+      'With one CPU, the nodes of a cluster delay each other. Use slower timers, such as the "workshop" profile.',
   };
 }
 
@@ -92,7 +92,7 @@ function sqlite(): Ailment {
   const finding = {
     weight: 'needed',
     what: 'SQLite',
-    remedy: `${isCheckout() ? 'Run "npm ci" again' : 'Install Quorum Lab again'}; better-sqlite3 brings a binary for Linux, macOS and Windows.`,
+    remedy: `${isCheckout() ? 'Run "npm ci" again' : 'Reinstall Quorum Lab'}. better-sqlite3 includes binaries for Linux, macOS and Windows.`,
   } as const;
   try {
     const database = openDatabase(':memory:');
@@ -150,7 +150,7 @@ function disk(): Ailment {
     return {
       ...finding,
       ok: median < SYNC_MS_SLOW,
-      found: `a synced write takes ${median.toFixed(2)} ms (median of ${SYNCS}, worst ${worst.toFixed(2)} ms)`,
+      found: `a write with fsync takes ${median.toFixed(2)} ms (median of ${SYNCS}, worst ${worst.toFixed(2)} ms)`,
     };
   } catch (error) {
     return { ...finding, ok: false, found: (error as Error).message };
@@ -168,7 +168,7 @@ async function ports(): Promise<Ailment> {
   try {
     const found = await ClusterPorts.claim();
     found.release();
-    return { ...finding, ok: true, found: `nine free on 127.0.0.1, from ${found.next([])}` };
+    return { ...finding, ok: true, found: `nine free ports on 127.0.0.1, starting at ${found.next([])}` };
   } catch (error) {
     return { ...finding, ok: false, found: (error as Error).message };
   }
@@ -188,7 +188,7 @@ function window(): Ailment {
   const finding = {
     weight: 'optional',
     what: 'Window',
-    remedy: isCheckout() ? 'Run "npm start", which builds it.' : 'Install Quorum Lab again.',
+    remedy: isCheckout() ? 'Run "npm start" to build it.' : 'Reinstall Quorum Lab.',
   } as const;
   try {
     const built = readFileSync(path.join(pageFolder(), 'index.html'));

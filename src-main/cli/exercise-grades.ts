@@ -63,7 +63,7 @@ export async function gradeFiles(
   if (csv === '-') process.stdout.write(printableCsv(table));
   else if (csv !== undefined) {
     writeWhole(path.resolve(csv), csvFile(table));
-    progress(`The table is ${csv}`);
+    progress(`Wrote the table to ${csv}`);
   }
   if (json) printJson({ results });
   else if (csv === undefined) {
@@ -94,7 +94,7 @@ function solvedWords({ attempts }: Student): string {
     attempts.flatMap((one) => (one.solved && one.played === null ? [one.exercise] : [])),
   );
   const begun = new Set(attempts.map(({ exercise }) => exercise));
-  return `solved ${solved.size} of the ${begun.size} exercises that were begun`;
+  return `solved ${solved.size} of the ${begun.size} exercises started`;
 }
 
 function filesIn(given: string): string[] {
@@ -105,7 +105,7 @@ function filesIn(given: string): string[] {
     /\.(qlab|json)$/i.test(file),
   );
   if (files.length === 0)
-    throw new UsageError(`There is neither a trace (.qlab) nor a results file (.json) in ${given}.`);
+    throw new UsageError(`${given} contains no traces (.qlab) or results files (.json).`);
   return files.sort().map((file) => path.join(given, file));
 }
 
@@ -115,16 +115,16 @@ async function readOne(file: string, known: readonly Exercise[]): Promise<Found 
   const text = readText(file);
   return formatNamed(text)?.startsWith('quorum-lab/') === true
     ? readResults(file, text)
-    : `${file} holds no results: a student saves them under Exercises.`;
+    : `${file} is not a results file. Students save their results in the Exercises view.`;
 }
 
 function gradeFile(file: string, known: readonly Exercise[]): Promise<Found | string> {
   return reading(file, async (ask) => {
     const id = await exerciseOfTrace(ask);
-    if (id === undefined) return `${file} is no attempt at an exercise: nobody was handed a cluster in it.`;
+    if (id === undefined) return `${file} is not an exercise attempt: no exercise was started in this run.`;
     const exercise = known.find((one) => one.id === id);
     if (exercise === undefined)
-      return `${file} is an attempt at "${id}", which does not come with this lab. Name its file with --exercise.`;
+      return `${file} is an attempt at "${id}", which is not a built-in exercise. Specify its file with --exercise.`;
     const { runId } = await ask('info', {});
     return { file, runId, ...(await gradeTrace(exercise, ask)) };
   });

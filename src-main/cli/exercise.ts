@@ -22,13 +22,11 @@ interface EngineFlags {
 }
 
 export function addExercise(program: Command, finish: (code: number) => void): void {
-  const exercise = program
-    .command('exercise')
-    .description('Exercises for workshops: list, do, grade and prove them.');
+  const exercise = program.command('exercise').description('List, run, grade and verify workshop exercises.');
   exercise
     .command('list')
-    .description('Which exercises there are.')
-    .option('--pack <file>', 'of this pack')
+    .description('List the available exercises.')
+    .option('--pack <file>', 'list the exercises of this pack')
     .option('--json', 'print one JSON object')
     .action(({ pack, json }: { pack?: string; json?: true }) => {
       list(pack === undefined ? shippedCourse() : readCourse(pack), json === true);
@@ -36,15 +34,15 @@ export function addExercise(program: Command, finish: (code: number) => void): v
     });
   exercise
     .command('run')
-    .description('Let the lab do an exercise, and grade what it did.')
-    .argument('<exercise>', 'the name of a shipped one, or a file')
+    .description('Play an exercise automatically and grade the result.')
+    .argument('<exercise>', 'a built-in exercise name, or a file')
     .option(
       '--play <what>',
-      `${SOLUTION}, ${BONUS} (the solution and what follows it), nothing, or the name of a decoy`,
+      `${SOLUTION}, ${BONUS} (the solution, then the bonus task), nothing, or the name of a decoy`,
       SOLUTION,
     )
     .option('--engine <engine>', 'process: real processes; simulation: virtual time', 'process')
-    .option('--seed <n>', 'seed of all random choices')
+    .option('--seed <n>', 'seed for all random choices')
     .option('--trace <file>', 'write the trace here instead of the data folder')
     .option('--json', 'print one JSON object')
     .action(async (name: string, flags: EngineFlags & { play: string; trace?: string }) =>
@@ -52,26 +50,25 @@ export function addExercise(program: Command, finish: (code: number) => void): v
     );
   exercise
     .command('grade')
-    .description('Say what was met in attempts, from their traces and from the results of students.')
-    .argument('<files...>', 'traces, results, or folders of them')
-    .option('--exercise <file>', 'the exercise or the pack, where it is one of your own')
-    .option('--csv <file>', 'write a table for a spreadsheet; - prints it')
-    .addOption(new Option('--each <what>', 'the lines of the table').choices(['exercise', 'objective']))
+    .description('Grade attempts from their traces and from students’ results files.')
+    .argument('<files...>', 'traces, results files, or folders that contain them')
+    .option('--exercise <file>', 'your own exercise or pack file')
+    .option('--csv <file>', 'write a CSV table to this file; - for standard output')
+    .addOption(new Option('--each <what>', 'what each CSV row represents').choices(['exercise', 'objective']))
     .option('--json', 'print one JSON object')
     .action(async (files: string[], { exercise: own, ...form }: GradeForm & { exercise?: string }) => {
-      if (form.each !== undefined && form.csv === undefined)
-        throw new UsageError('--each says what the lines of --csv are.');
+      if (form.each !== undefined && form.csv === undefined) throw new UsageError('--each requires --csv.');
       if (form.csv === '-' && form.json)
-        throw new UsageError('Give --csv a file: only one thing can be printed.');
+        throw new UsageError('--json and --csv - both write to standard output. Give --csv a file name.');
       const { exercises } = own === undefined ? shippedCourse() : open(own);
       finish(await gradeFiles(files, exercises, form));
     });
   exercise
     .command('check')
-    .description('Prove that an exercise can be solved, and only by doing it.')
-    .argument('<exercise>', 'the name of a shipped one, a file of one or of a pack, or all')
+    .description('Verify that the solution solves an exercise and that the decoys do not.')
+    .argument('<exercise>', 'a built-in exercise name, an exercise or pack file, or all')
     .option('--engine <engine>', 'process: real processes; simulation: virtual time', 'simulation')
-    .option('--seeds <n>', 'on how many seeds', '20')
+    .option('--seeds <n>', 'number of seeds to try', '20')
     .option('--json', 'print one JSON object')
     .action(async (name: string, flags: EngineFlags) => finish(await check(name, flags)));
 }
@@ -85,7 +82,7 @@ function open(name: string): Pick<Course, 'exercises'> {
 function openOne(name: string): Exercise {
   const [exercise, ...others] = open(name).exercises;
   if (exercise !== undefined && others.length === 0) return exercise;
-  throw new UsageError(`${name} is a pack of several exercises. Give the name of one of them.`);
+  throw new UsageError(`${name} is a pack of several exercises. Specify one of them.`);
 }
 
 /** The number of seeds to try on real processes for an exercise that cannot be simulated. */
@@ -93,8 +90,7 @@ const SEEDS_ON_PROCESSES = 3;
 
 function engineOf({ engine: asked }: Pick<EngineFlags, 'engine'>): Engine {
   const engine = ENGINES.find((known) => known === asked);
-  if (engine === undefined)
-    throw new UsageError(`There is no engine "${asked}"; there are ${ENGINES.join(' and ')}.`);
+  if (engine === undefined) throw new UsageError(`Unknown engine "${asked}". Use ${ENGINES.join(' or ')}.`);
   return engine;
 }
 
@@ -124,7 +120,7 @@ function partOf(exercise: Exercise, wanted: string, engine: Engine): Part {
   const part = parts.find(({ name }) => name === wanted);
   if (part !== undefined) return part;
   throw new UsageError(
-    `--play "${wanted}" is nothing to play of this exercise; there are "${parts.map(({ name }) => name).join('", "')}".`,
+    `--play "${wanted}" is not valid for this exercise. Valid values: "${parts.map(({ name }) => name).join('", "')}".`,
   );
 }
 
@@ -143,7 +139,7 @@ async function run(name: string, flags: EngineFlags & { play: string; trace?: st
     if (flags.json) printJson(played);
     else {
       print(gradeInWords(exercise.title, played));
-      progress(`The trace is ${played.trace}`);
+      progress(`Trace: ${played.trace}`);
     }
     return played.solved ? 0 : 1;
   } finally {
@@ -172,7 +168,7 @@ async function check(name: string, flags: EngineFlags): Promise<number> {
 function proofInWords({ id, ok, solution, bonus, decoys, problems }: Proof): string {
   const { solved, runs, seconds } = solution;
   const said = ok
-    ? `solved ${solved} of ${runs} times, in ${seconds} s at most${bonus === null ? '' : `, and its bonus ${bonus.met} of ${bonus.runs} times`}; nobody solves it by doing nothing, nor by ${decoys.length === 1 ? 'its decoy' : `its ${decoys.length} decoys`}`
+    ? `solved in ${solved} of ${runs} runs, in at most ${seconds} s${bonus === null ? '' : `; bonus met in ${bonus.met} of ${bonus.runs} runs`}; not solved by doing nothing or by ${decoys.length === 1 ? 'its decoy' : `its ${decoys.length} decoys`}`
     : problems.map((problem) => `\n  ${problem}`).join('');
   return `${id}: ${said}`;
 }

@@ -26,9 +26,9 @@ export function describeOutcome(experiment: Experiment, { points, reference }: O
       ...points.map((point) => [...names.map((name) => String(point.labels[name])), ...cells(point)]),
     ]);
   const parts = [
-    `${title}: ${first}, by ${engine}`,
+    `${title}: ${first} (${engine} engine)`,
     figures(experiment, points, byPoint),
-    `Where these lie with 95 % confidence:\n${intervals(experiment, byPoint)}`,
+    `95 % confidence intervals:\n${intervals(experiment, byPoint)}`,
     ...(points.length > 1 ? [comparisons(experiment, reference, byPoint)] : []),
     ...[points.flatMap(notes).join('\n')].filter((text) => text !== ''),
   ];
@@ -45,7 +45,7 @@ function figures(
   const rates = Object.keys(points[0]?.rates ?? {});
   const isNoisy = points.some(({ noise }) => noise !== null);
   const heading = ['trials', ...quantiles.map((percent) => `p${percent}`), 'max', 'mean', ...rates];
-  const rows = byPoint([...heading, ...(isNoisy ? ['timers late', 'CPU stolen'] : [])], (point) => {
+  const rows = byPoint([...heading, ...(isNoisy ? ['timer lag', 'CPU steal'] : [])], (point) => {
     const found = point.figures[measures[0] ?? ''];
     return [
       point.trials,
@@ -86,9 +86,9 @@ function comparisons({ measures, points }: Experiment, reference: number, byPoin
     `Compared with ${there.join(', ')}:`,
     rows,
     'median: the difference between the medians, which is the size of the effect. A small p does not mean a large effect.',
-    `${larger}: how likely a trial ${isTime ? 'takes longer' : 'has more'} than one of those (50 %: no difference). distance: the largest between`,
-    'the two distribution functions (0 to 1). p: how often chance alone would show as much; below 0.05 it is hardly chance.',
-    'In the simulation all points share their luck, so p is an upper bound there.',
+    `${larger}: the probability that a trial ${isTime ? 'takes longer' : 'has a higher value'} than a reference trial (50 % means no difference).`,
+    'distance: the largest gap between the two cumulative distributions (0 to 1).\np: the probability of a difference at least this large by chance alone. Below 0.05, chance is an unlikely explanation.',
+    'In the simulation, all configurations use the same seeds, so p is an upper bound.',
   ].join('\n');
 }
 
@@ -97,16 +97,18 @@ function notes(point: PointSummary): string[] {
   const { labels, censored, censoredAt, failed, failure, noise, medianNotWithin, trials } = point;
   const where = Object.values(labels).join(', ') || 'all';
   return [
-    ...(censored === 0 ? [] : [`${where}: ${censored} given up after ${inWords(censoredAt)} ms or more`]),
+    ...(censored === 0
+      ? []
+      : [`${where}: ${censored} of the trials timed out after ${inWords(censoredAt)} ms or more`]),
     ...(failed === 0
       ? []
       : [
-          `${where}: ${failed} showed nothing: ${failure ?? 'their steps were done, and nothing came about that it measures'}`,
+          `${where}: ${failed} of the trials gave no result: ${failure ?? 'the steps finished, but the measured event did not occur'}`,
         ]),
     ...(medianNotWithin === null
       ? []
       : [
-          `${where}: the median is not known to within ${inPercent(medianNotWithin)} after ${trials + failed} trials, the most that are allowed`,
+          `${where}: the median is still not accurate to within ${inPercent(medianNotWithin)} after the maximum of ${trials + failed} trials`,
         ]),
     ...(noise === null || noise.warning === null ? [] : [`${where}: ${noise.warning}`]),
   ];
@@ -114,7 +116,7 @@ function notes(point: PointSummary): string[] {
 
 /** Formats machine noise, such as `timer lag 0.1 ms, CPU steal 0.0 %`. */
 export function noiseInWords(noise: NoiseFigures): string {
-  return `timers ${lateness(noise)} late, ${inPercent(noise.stolen)} of the CPU stolen`;
+  return `timer lag ${lateness(noise)}, CPU steal ${inPercent(noise.stolen)}`;
 }
 
 function lateness(noise: Pick<NoiseFigures, 'timerLateMsP50'> | null): string {

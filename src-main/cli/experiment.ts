@@ -43,24 +43,27 @@ interface ExperimentFlags {
 export function addExperiment(program: Command, finish: (code: number) => void): void {
   program
     .command('experiment')
-    .description('Run a scenario many times over a grid of parameters, and tell the figures.')
-    .argument('<experiment>', 'an experiment file, the name of a shipped one, or claims')
-    .option('--engine <engine>', 'simulation or process, instead of what the file says')
-    .option('--trials <n>', 'so many at each point of the grid, instead of what the file says')
-    .option('--quantiles <list>', 'in per cent, instead of what the file says')
+    .description('Run a scenario many times over a grid of parameters and print statistics.')
+    .argument('<experiment>', 'an experiment file, a built-in experiment name, or claims')
+    .option('--engine <engine>', 'simulation or process (overrides the file)')
+    .option('--trials <n>', 'number of trials per grid point (overrides the file)')
+    .option('--quantiles <list>', 'percentiles to report (overrides the file)')
     .option(
       '--only <parameter=values>',
-      'run these points alone, such as range=150-300,12-24; may be repeated',
+      'run only these grid points, such as range=150-300,12-24; may be repeated',
       several,
     )
-    .option('--timeouts <ranges>', 'election-latency: election timeouts of your own, such as 150-300,150-155')
+    .option(
+      '--timeouts <ranges>',
+      'election-latency: custom election timeout ranges, such as 150-300,150-155',
+    )
     .option(
       '--against <parameter=value>',
-      'compare all points with this one (default: the first); may be repeated',
+      'compare all grid points with this one (default: the first); may be repeated',
       several,
     )
-    .option('--out <folder>', 'where results and traces go, and are found again (default: the data folder)')
-    .option('--workers <n>', 'simulation: threads (default: one a core)')
+    .option('--out <folder>', 'folder for results and traces, also used to resume (default: the data folder)')
+    .option('--workers <n>', 'simulation: number of threads (default: one per core)')
     .option('--json', 'print one JSON object')
     .action(async (name: string, flags: ExperimentFlags) => finish(await experiment(name, flags)));
 }
@@ -84,14 +87,16 @@ async function experiment(name: string, flags: ExperimentFlags): Promise<number>
       : { folder: path.resolve(flags.out), leftBehind: undefined };
   if (leftBehind !== undefined)
     progress(
-      `The interrupted run in ${leftBehind} stays as it is: the experiment's file, a profile or this lab has changed since. This one begins anew.`,
+      `Starting a new run, because the experiment file, a profile or the lab has changed since the last one was interrupted. Its results remain in ${leftBehind}.`,
     );
   const results = openResults(resultsFileIn(folder), asked, read.text);
   try {
     const plan = { experiment: asked, results, folder, threads, progress: teller() };
     const isWhole = await interruptible((signal) => runExperiment({ ...plan, signal }));
     if (!isWhole) {
-      progress(`Interrupted. What is done stands in ${results.file}; the same command goes on from there.`);
+      progress(
+        `Interrupted. The results so far are in ${results.file}. Run the same command again to resume.`,
+      );
       return 1;
     }
     const points = summarise(asked, results, reference);
@@ -115,7 +120,7 @@ function readFrom(
   }
   if (name !== RANGES_EXPERIMENT)
     throw new UsageError(
-      `--timeouts is for ${RANGES_EXPERIMENT} alone; others say their options in their files.`,
+      `--timeouts applies only to ${RANGES_EXPERIMENT}. Other experiments set their options in their files.`,
     );
   const { file, text } = experimentOfRanges(rangesIn(timeouts));
   return { file, text, experiment: parseExperiment(file, text, null) };
@@ -128,15 +133,14 @@ function rangesIn(list: string): TimeoutRange[] {
     const { min, max } = TIMEOUT_MS;
     if (range.minMs >= min && range.minMs <= range.maxMs && range.maxMs <= max) return range;
     throw new UsageError(
-      `--timeouts "${text}" is no range: write the shortest and the longest in milliseconds, such as 150-300, from ${min} to ${max}.`,
+      `--timeouts "${text}" is not a valid range. Give the minimum and maximum in milliseconds, between ${min} and ${max}, such as 150-300.`,
     );
   });
 }
 
 function withFlags(read: Experiment, { engine: name, trials, quantiles, only }: ExperimentFlags): Experiment {
   const engine = name === undefined ? read.engine : ENGINES.find((known) => known === name);
-  if (engine === undefined)
-    throw new UsageError(`There is no engine "${name}"; there are ${ENGINES.join(' and ')}.`);
+  if (engine === undefined) throw new UsageError(`Unknown engine "${name}". Use ${ENGINES.join(' or ')}.`);
   const asked = {
     ...pointsWith(withEngine(read, engine), '--only', only),
     ...(trials === undefined ? {} : { trials: wholeNumber('--trials', trials, 1, TRIALS_MAX) }),
@@ -156,7 +160,7 @@ function pointsWith(experiment: Experiment, flag: string, given: readonly string
   return given.reduce((some, one) => {
     const [, parameter, values] = /^([^=]+)=(.+)$/.exec(one) ?? [];
     if (parameter === undefined || values === undefined)
-      throw new UsageError(`${flag} ${one}: write a parameter and its values, such as nodes=3,5.`);
+      throw new UsageError(`${flag} ${one}: give a parameter and its values, such as nodes=3,5.`);
     return withOnly(some, parameter, values.split(','));
   }, experiment);
 }
@@ -165,7 +169,9 @@ function readQuantiles(list: string): number[] {
   return list.split(',').map((text) => {
     const percent = Number(text);
     if (text.trim() !== '' && percent > 0 && percent < 100) return percent;
-    throw new UsageError(`--quantiles "${text}" is none: write them in per cent, such as 50,90,99.`);
+    throw new UsageError(
+      `--quantiles "${text}" is not a valid percentile. Give numbers between 0 and 100, such as 50,90,99.`,
+    );
   });
 }
 

@@ -72,21 +72,21 @@ interface Report {
 const FOR_MS = 10_000;
 
 export function addFork(program: Command, finish: (code: number) => void): void {
-  addOptionFlag(program.command('fork'), 'another timer or option from the moment on')
-    .description('Go on from a moment of a recorded run, with other faults, timers or luck.')
+  addOptionFlag(program.command('fork'), 'change a timer or option from the fork point on')
+    .description('Continue a recorded run from a point in time with different faults, timers or seed.')
     .argument('<trace>', 'the trace of the run')
-    .requiredOption('--at <duration>', 'the moment, from the start of the run (12.4s)')
+    .requiredOption('--at <duration>', 'the fork point, measured from the start of the run (12.4s)')
     .option(
       '--engine <engine>',
-      'process or simulation (default: a simulated run goes on in simulation, any other on processes)',
+      'process or simulation (default: simulation for a simulated run, otherwise process)',
     )
     .option(
       '--scenario <file>',
-      'what happens after the moment: a scenario; of a simulated schedule, a JSON list of actions',
+      'the scenario to run after the fork point; for a simulated schedule, a JSON list of actions',
     )
     .option('--trace <file>', 'write the new trace here instead of the data folder')
-    .option('--seed <n>', 'another seed for everything random after the moment')
-    .option('--for <duration>', 'how long it goes on (default: 10s, or as long as scenario or schedule say)')
+    .option('--seed <n>', 'a new seed for all random choices after the fork point')
+    .option('--for <duration>', 'how long to run (default: 10s, or the length of the scenario or schedule)')
     .option('--json', 'print one JSON object')
     .action(async (trace: string, flags: ForkFlags) => finish(await fork(trace, flags)));
 }
@@ -131,9 +131,11 @@ async function momentOf(
   reaper: Reaper,
 ): Promise<Moment> {
   if (!existsSync(traceFile))
-    throw new UsageError(`There is no file ${traceFile}. Name a trace, which ends in .qlab.`);
+    throw new UsageError(`${traceFile} does not exist. Specify a trace file (.qlab).`);
   if (to !== undefined && existsSync(to) && realpathSync.native(to) === realpathSync.native(traceFile))
-    throw new UsageError(`--trace: ${to} is the run that is forked, and stays as it is. Name another file.`);
+    throw new UsageError(
+      `--trace: ${to} is the run being forked and cannot be overwritten. Choose another file.`,
+    );
   // If the run ended abruptly, first record the events that are still in its spools.
   await new Recordings(openDataRoot().recordings).finish(traceFile, reaper);
   const reader = await ReaderProcess.open(traceFile, reaper, { foreign: true });
@@ -148,11 +150,11 @@ async function momentOf(
 function engineOf(engine: string | undefined, { info, traceFile }: Moment): Replay | undefined {
   if (engine === 'process') return undefined;
   if (engine !== undefined && engine !== 'simulation')
-    throw new UsageError(`There is no engine "${engine}"; there are process and simulation.`);
+    throw new UsageError(`Unknown engine "${engine}". Use process or simulation.`);
   const replay = replayOf(info);
   if (replay === undefined && engine === 'simulation')
     throw new UsageError(
-      `${traceFile} holds neither a schedule nor a simulated scenario that could be replayed. Fork it on processes with --engine process.`,
+      `${traceFile} contains no schedule or simulated scenario to replay. Fork it on real processes with --engine process.`,
     );
   return replay;
 }
@@ -247,7 +249,7 @@ function actionsOf(file: string): Action[] {
     return readActions(text);
   } catch (error) {
     throw new UsageError(
-      `--scenario ${file} holds no actions for a simulation: ${(error as Error).message}.`,
+      `--scenario ${file} is not a valid list of simulation actions: ${(error as Error).message}.`,
     );
   }
 }
@@ -277,7 +279,7 @@ async function onProcesses(moment: Moment, asked: Asked, actions?: readonly Acti
     place?.cleanUp();
     throw error;
   });
-  if (place === undefined) throw new Error('the disks were written nowhere');
+  if (place === undefined) throw new Error('No folder was chosen for the disks of the fork');
   const { folder, traceFile } = place;
   const { fork: start, header } = prepared;
   const ended = new AbortController();
@@ -342,7 +344,8 @@ function originOf({ info, atNs }: Moment): Report['forkedFrom'] {
 
 function durationNs(flag: string, text: string): number {
   const ms = parseDuration(text);
-  if (ms === undefined) throw new UsageError(`${flag} "${text}" is no duration; write 12.4s or 250ms.`);
+  if (ms === undefined)
+    throw new UsageError(`${flag} "${text}" is not a valid duration. Use a value such as 12.4s or 250ms.`);
   return Math.round(ms * 1e6);
 }
 
@@ -350,15 +353,15 @@ function describe({ engine, runId, trace, forkedFrom, same, notRestored, ...rest
   const findings = (rest['findings'] ?? []) as readonly { rule: string; text: string }[];
   const unmet = ((rest['expectations'] ?? []) as readonly MetExpectation[]).filter(({ met }) => !met);
   return [
-    `Run ${runId}, on ${engine === 'process' ? 'processes' : 'a simulation'}, from ${(forkedFrom.atNs / 1e9).toFixed(3)} s of "${forkedFrom.title}" on`,
+    `Run ${runId}, forked from "${forkedFrom.title}" at ${(forkedFrom.atNs / 1e9).toFixed(3)} s, ${engine === 'process' ? 'on real processes' : 'in the simulation'}`,
     ...(rest.replayMismatch === undefined ? [] : ['Not replayed: the state was restored from the trace.']),
     same,
     ...(notRestored.length === 0 ? [] : ['Not restored:']),
     ...notRestored.map((sentence) => `  ${sentence}`),
-    ...(findings.length === 0 ? ['No rule was broken.'] : []),
-    ...findings.map(({ rule, text }) => `It breaks ${rule}: ${text}`),
+    ...(findings.length === 0 ? ['No rule was violated.'] : []),
+    ...findings.map(({ rule, text }) => `Violation of ${rule}: ${text}`),
     ...(typeof rest['failure'] === 'string' ? [rest['failure']] : []),
-    ...unmet.map(({ text, measured }) => `Not as expected: ${text}; ${measured}`),
+    ...unmet.map(({ text, measured }) => `Expectation not met: ${text}; ${measured}`),
     `trace ${trace}`,
   ].join('\n');
 }

@@ -20,7 +20,7 @@ export function onInterrupt(end: () => void): () => void {
       if (performance.now() - askedMs > SAME_MS) process.exit(130);
       return;
     }
-    progress('Stopping in order; once more to stop at once.');
+    progress('Stopping gracefully. Press Ctrl+C again to stop immediately.');
     end();
     askedMs = performance.now();
   };

@@ -7,78 +7,81 @@ import type { SimulationReport } from './simulate.ts';
 type Fields<Printed> = Readonly<Record<keyof Printed, string>>;
 
 export const RUN_FIELDS: Fields<ScenarioResult> = {
-  ok: 'the exit code is 0',
+  ok: 'true if the exit code is 0',
   engine: '`process` or `simulation`',
   protocol: 'the protocol that ran',
-  nodes: 'how many the cluster had',
-  seed: 'of all random choices',
+  nodes: 'the number of nodes',
+  seed: 'the seed for all random choices',
   runId: 'the id of the run',
-  failure: 'the step that could not be done, and why; else null',
-  interrupted: 'the run was ended before its steps were done, so `ok` is false',
+  failure: 'the step that failed and why, or null',
+  interrupted: 'true if the run was stopped before its steps finished; `ok` is then false',
   expectations:
-    'each with `text`, `met` and `measured`; `judged: false` where nobody could look any more, `atMs` where it was seen not to be met, `step` where a step expected it',
-  elections: 'each with its parts, `leaderlessMs` and `downtimeMs`',
+    'each with `text`, `met` and `measured`; also `judged: false` if it could not be evaluated, `atMs` for the time it was found unmet, and `step` if a step declared it',
+  elections: 'each with its phases, `leaderlessMs` and `downtimeMs`',
   leaderless:
-    'every stretch in which no leader could commit, also without an election: `atMs`, `leader`, `ms`, `endedBy`, `term`',
-  downUnasked:
-    'nodes that ended although nothing in the run asked for it: `node`, `atMs`, `how`, `error`; absent where there were none',
-  ballots: 'where nobody leads: how many of each `node` were `chosen`, and how many `outbid`',
-  operations: 'of clients: `invoked`, `acknowledged`, `failed`, `unknown`, `lost` (null: nobody can say)',
+    'every period in which no leader could commit, with or without an election: `atMs`, `leader`, `ms`, `endedBy`, `term`',
+  downUnasked: 'nodes that exited unexpectedly: `node`, `atMs`, `how`, `error`; absent if there were none',
+  ballots:
+    'basic Paxos only: for each `node`, the number of ballots `chosen` and the number `outbid` (preempted)',
+  operations:
+    'client operations: `invoked`, `acknowledged`, `failed`, `unknown`, `lost` (null if it cannot be determined)',
   messages: '`sent`, `delivered`, `dropped`',
   findings: 'each with `rule` and `text`',
   rules:
     'each with `id`, `verdict` (`holds`, `violated`, `unknown`), `checked`, `violations`, `reason`; the last one is `linearizability`',
   memory:
-    'of each `process`: `firstBytes`, `maxBytes`, `lastBytes`; empty for a simulation, and where the system does not tell',
+    'for each `process`: `firstBytes`, `maxBytes`, `lastBytes`; empty for a simulation, or if the system does not report memory use',
   trace: '`file`, `events`, `messages`, `complete`, `gaps`',
 };
 
 export const SIMULATION_FIELDS: Fields<SimulationReport> = {
-  violations: 'each with `seed`, `rule`, `shrunkEvents`, `trace` and `text`, in order of seeds',
-  schedules: 'how many ran: up to the one that brought the 20th violation, or the first if a bug is planted',
-  schedulesPerSecond: 'on all threads together',
-  messages: 'delivered',
-  wallSeconds: 'how long it took',
+  violations: 'each with `seed`, `rule`, `shrunkEvents`, `trace` and `text`, sorted by seed',
+  schedules:
+    'the number of schedules run; the command stops at the 20th violation, or at the first if a bug is planted',
+  schedulesPerSecond: 'the total across all threads',
+  messages: 'the number of messages delivered',
+  wallSeconds: 'the elapsed time',
   traceHash:
-    'the SHA-256 of the hashes of all schedules, in order of their seeds; each covers the content of every event',
+    'the SHA-256 of the hashes of all schedules, in seed order; each hash covers the contents of every event',
 };
 
 export const THROUGHPUT_FIELDS: Fields<Throughput> = {
-  nodes: 'size of the cluster',
-  valueBytes: 'size of a value',
-  keys: 'over so many keys',
-  seconds: 'how long each measuring lasted',
-  warmUpSeconds: 'before each measuring',
+  nodes: 'the number of nodes',
+  valueBytes: 'the size of each value',
+  keys: 'the number of keys',
+  seconds: 'the duration of each measurement',
+  warmUpSeconds: 'the warm-up time before each measurement',
   protocol: 'the protocol that ran',
-  profile: 'its timers and options',
-  versions: 'of the lab and what it runs on',
+  profile: 'the profile that set the timers and options',
+  versions: 'the versions of the lab and its runtime',
   machine: '`os`, `cpu`, `cores`',
-  traced: 'for each number of clients the fields below, with everything recorded',
-  untraced: 'the same with no recorder, and without `events` and `gaps`',
+  traced: 'the fields below for each number of clients, with tracing on',
+  untraced: 'the same with tracing off, without `events` and `gaps`',
 };
 
 export const LEVEL_FIELDS: Fields<TracedLevel> = {
-  clients: 'closed-loop clients',
-  opsPerSecond: 'puts acknowledged a second',
-  p50Ms: 'median from invocation to acknowledgement, in the process of the clients',
-  p99Ms: 'the 99th percentile',
-  acknowledged: 'operations',
-  failed: 'operations that failed or whose outcome is unknown',
-  events: 'in the whole trace, warm-up included',
-  gaps: 'in the same trace',
+  clients: 'the number of closed-loop clients',
+  opsPerSecond: 'acknowledged puts per second',
+  p50Ms: 'the median latency from invocation to acknowledgement, measured in the client process',
+  p99Ms: 'the 99th percentile latency',
+  acknowledged: 'the number of acknowledged operations',
+  failed: 'the number of operations that failed or have an unknown outcome',
+  events: 'the number of events in the trace, including the warm-up',
+  gaps: 'the number of gaps in the trace',
 };
 
 export const TRACE_BENCH_FIELDS: Fields<TraceBench> = {
-  events: 'what was recorded',
-  fileBytes: 'how large the trace is',
-  bytesPerEvent: 'the same for each event',
-  recordEventsPerSecond: 'from spools to the closed file: indexes, keyframes, densities and syncing included',
+  events: 'the number of events recorded',
+  fileBytes: 'the size of the trace file',
+  bytesPerEvent: 'the file size per event',
+  recordEventsPerSecond:
+    'the recording rate from spools to the closed file, including indexes, keyframes, densities and fsync',
   recordEventsPerProcessorSecond:
-    'the same by the processor time used, which other work on the machine changes less',
-  openMs: 'from the start of a reader process to its first answer, the best of three',
-  stateAtMsP95: 'the state at 100 random moments',
-  windowQueryMsP95: 'of the worst zoom',
+    'the same per second of CPU time, which is less affected by other load on the machine',
+  openMs: 'the time from starting a reader process to its first response, best of three',
+  stateAtMsP95: 'the 95th percentile time to query the state, at 100 random times',
+  windowQueryMsP95: 'the 95th percentile query time at the slowest zoom level',
   zooms:
-    'eight, from the whole run to 20 µs, at 20 random places each: all that the Timeline asks for one window, until the answers are there as text',
-  verifyMBPerSecond: 'millions of bytes a second in which a trace from elsewhere is verified',
+    'eight zoom levels from the whole run to 20 µs, each at 20 random positions: the time for all Timeline queries of one time window, until the responses arrive as text',
+  verifyMBPerSecond: 'the verification rate for an external trace, in millions of bytes per second',
 };

@@ -10,7 +10,7 @@ const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
 const isOwnRuntime = process.versions['electron'] !== undefined;
 if (!isOwnRuntime && (major < NODE_MIN[0] || (major === NODE_MIN[0] && minor < NODE_MIN[1]))) {
   process.stderr.write(
-    `Quorum Lab needs Node.js ${NODE_MIN.join('.')} or newer, and this is ${process.versions.node}: install a newer one, and run the command again.\n`,
+    `Quorum Lab needs Node.js ${NODE_MIN.join('.')} or newer, but found ${process.versions.node}. Install a newer version and run the command again.\n`,
   );
   process.exit(2);
 }

@@ -13,12 +13,15 @@ export interface ModelFlags {
 }
 
 export function modelOption(): Option {
-  return new Option('--model <model>', 'what was tested; auto: the model that fits')
+  return new Option('--model <model>', 'the kind of object that was tested; auto infers it from the history')
     .choices([FITTING, ...MODEL_NAMES])
     .default(FITTING);
 }
 
-export const INITIAL_OPTION = ['--initial <value>', 'what it began with, such as 0; else nothing'] as const;
+export const INITIAL_OPTION = [
+  '--initial <value>',
+  'the initial value of the object, such as 0 (default: empty)',
+] as const;
 
 export function interpretationOf({ model, initial }: ModelFlags): Interpretation {
   return {

@@ -78,7 +78,7 @@ const keyOf = ({ rule, atNs, event }: ListedFinding): string => `${rule}-${atNs}
           class="button my-1"
           @click="checks.begin(explanation.missingInitial)"
         >
-          Check again, begun with {{ explanation.missingInitial }}
+          Check again with initial value {{ explanation.missingInitial }}
         </button>
         <ContradictionFound :explanation="explanation" :as-table="asTable" />
       </template>

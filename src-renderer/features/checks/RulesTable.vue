@@ -39,7 +39,7 @@ const rows = computed(() => {
       <tr>
         <th scope="col" class="w-24">verdict</th>
         <th scope="col">rule</th>
-        <th scope="col" class="text-right">compared</th>
+        <th scope="col" class="text-right">comparisons</th>
       </tr>
     </thead>
     <tbody>
@@ -49,7 +49,7 @@ const rows = computed(() => {
           <button
             type="button"
             class="mr-2 cursor-pointer font-semibold hover:underline"
-            :title="`${row.name}: what is looked at, in Help`"
+            :title="`${row.name}: see how it is checked, in Help`"
             @click="view.showHelp('checks', ruleSection(row.id))"
           >
             {{ row.name }}
@@ -63,7 +63,7 @@ const rows = computed(() => {
             class="ml-1 cursor-pointer whitespace-nowrap text-violation underline"
             @click="emit('findings', row.id)"
           >
-            {{ row.violations === 1 ? 'broken once' : `broken ${count(row.violations)} times` }}
+            {{ row.violations === 1 ? 'violated once' : `violated ${count(row.violations)} times` }}
           </button>
           <span v-if="row.outcome === 'unknown' && row.reason" class="block text-t2">
             Unknown because {{ row.reason }}.
