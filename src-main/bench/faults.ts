@@ -1,4 +1,7 @@
-/** Whether faults do what they say: delay, loss, one-way partition and rate limit on real processes, measured in what their trace records. */
+/**
+ * Measures from a trace whether delay, loss, one-way partitions and rate limits behave as configured on real
+ * processes.
+ */
 import { mkdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { Cluster } from '../cluster/cluster.ts';
@@ -19,13 +22,19 @@ export interface Spread {
 }
 
 export interface FaultBench {
-  /** Asked for: 20 ms ± 5 ms, normally distributed. `timersLate`: by how much the nodes' timers fired too late meanwhile, beyond 1 ms. */
+  /**
+   * The configured delay is 20 ms ± 5 ms, normally distributed. `timersLate` is how late the nodes' timers
+   * fired during the test, beyond 1 ms.
+   */
   readonly delay: Spread & { messages: number; inOrder: boolean; timersLate: Spread };
-  /** Asked for: a tenth. `otherwise`: those lost for another reason than the fault. */
+  /** The configured loss is 10%. `otherwise` counts messages lost for reasons other than the fault. */
   readonly loss: { messages: number; share: number; otherwise: number };
-  /** Asked for: nothing along, everything back. */
+  /**
+   * No message should be delivered along the blocked link, and all should be delivered in the opposite
+   * direction.
+   */
   readonly oneWay: Record<'along' | 'back', { messages: number; delivered: number }>;
-  /** Asked for, and measured while messages queued. */
+  /** The configured rate, and the rate measured while messages were queued. */
   readonly rate: { bytesPerSecond: number; measuredBytesPerSecond: number; seconds: number };
 }
 
@@ -42,13 +51,13 @@ interface Copy {
 interface Trial {
   readonly options?: Partial<ProtocolOptions>;
   readonly clients: number;
-  /** Absent: clients call without a pause. */
+  /** The target operation rate. If absent, clients send requests without pausing. */
   readonly perSecond?: number;
   readonly valueBytes?: number;
   readonly fault: (leader: NodeId, follower: NodeId) => Fault;
-  /** So many are sent while the fault acts. */
+  /** The number of messages to send while the fault is active. */
   readonly messages: number;
-  /** The fault acts so long at least, however soon a quick machine has sent them. */
+  /** The minimum duration of the fault, even if a fast machine sends the messages sooner. */
   readonly nsMin?: Nanoseconds;
 }
 
@@ -56,9 +65,9 @@ interface Outcome {
   readonly fault: FaultId;
   readonly leader: NodeId;
   readonly follower: NodeId;
-  /** When the fault was over. */
+  /** The time at which the fault ended. */
   readonly endedNs: Nanoseconds;
-  /** Sent while the fault acted, in order. */
+  /** The messages sent while the fault was active, in order. */
   readonly copies: readonly Copy[];
   readonly timersLateMs: readonly number[];
 }
@@ -68,12 +77,18 @@ const KEYS = 20;
 const VALUE_BYTES = 64;
 const WAIT_MS_MAX = 120_000;
 const SNAPSHOTS_PER_SECOND = 10;
-/** What is sent close to the fault's beginning or end may meet it or not. */
+/**
+ * Messages sent within this margin of the fault's start or end are ignored, because the fault may not have
+ * affected them.
+ */
 const EDGE_NS = 50_000_000;
-/** Node's timers go by whole milliseconds. */
+/** Node.js timers have a resolution of 1 ms. */
 const TIMER_MS = 1;
 
-/** Each on a cluster of its own. `folder` must exist; what is put there is removed. */
+/**
+ * Measures each fault on its own cluster. `folder` must exist, and files created in it are removed
+ * afterwards.
+ */
 export async function benchFaults(folder: string, tell: (line: string) => void): Promise<FaultBench> {
   const delay = await measureDelay(folder);
   tell(`delay: ${delay.meanMs.toFixed(2)} ms ± ${delay.deviationMs.toFixed(2)} ms`);
@@ -86,7 +101,7 @@ export async function benchFaults(folder: string, tell: (line: string) => void):
   return { delay, loss, oneWay, rate };
 }
 
-/** Heartbeats alone: they write nothing, so no delivery waits for a disk. */
+/** Measures delay using only heartbeats. They cause no writes, so no delivery waits for a disk. */
 export async function measureDelay(folder: string, messages = 3_000): Promise<FaultBench['delay']> {
   const delay = { kind: 'normal', meanMs: 20, deviationMs: 5 } as const;
   const { copies, timersLateMs } = await underFault(folder, {
@@ -109,7 +124,8 @@ export async function measureDelay(folder: string, messages = 3_000): Promise<Fa
 
 export async function measureLoss(folder: string, messages = 12_000): Promise<FaultBench['loss']> {
   const { copies, fault } = await underFault(folder, {
-    // What was lost is sent again with the next heartbeat, so that frequent ones bring the number together in seconds.
+    // Lost messages are resent with the next heartbeat, so frequent heartbeats reach the message count in
+    // seconds.
     options: { heartbeatMs: 5, electionTimeoutMs: { min: 1_000, max: 2_000 } },
     clients: 8,
     fault: () => ({ type: 'loss', links: everyLink(), share: 0.1 }),
@@ -141,22 +157,24 @@ export async function measureOneWay(folder: string, messages = 1_000): Promise<F
 export async function measureRate(folder: string, messages = 400): Promise<FaultBench['rate']> {
   const bytesPerSecond = 20_000;
   const { copies, endedNs, leader, follower } = await underFault(folder, {
-    // Heartbeats wait behind entries on the slow link, and a follower that stands for election must not depose the leader that is measured.
+    // Heartbeats queue behind entries on the slow link. The follower must not start an election that deposes
+    // the leader being measured.
     options: { electionTimeoutMs: { min: 1_000, max: 2_000 }, preVote: true, checkQuorum: true },
     clients: 8,
-    // More than twice what passes, in single entries: a batch of all that a quick machine writes would take longer than the measuring.
+    // Offer over twice the link's capacity, as single entries. At full speed, one batch would take longer to
+    // transfer than the whole measurement.
     perSecond: 40,
     valueBytes: 1_024,
     fault: (from, to) => ({ type: 'rate', links: [`${from}>${to}`], bytesPerSecond }),
     messages,
     nsMin: 2_500_000_000,
   });
-  // What waited when the limit ended came at once then.
+  // Exclude the queued messages that were all delivered at once when the limit ended.
   const along = copies.filter(
     ({ sender, receiver, deliveredNs }) =>
       sender === leader && receiver === follower && deliveredNs !== null && deliveredNs < endedNs - EDGE_NS,
   );
-  // A message sent before the one ahead of it came is delivered the time of its bytes after that one.
+  // For a message that queued behind another, the interval between their deliveries is its transfer time.
   let bytes = 0;
   let ns = 0;
   for (const [at, { sentNs, deliveredNs, bytes: size }] of along.entries()) {

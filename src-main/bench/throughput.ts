@@ -1,4 +1,7 @@
-/** How many operations a second a real cluster takes, with its recording and without, client by client more. */
+/**
+ * Measures the operations per second of a real cluster for increasing numbers of clients, with and without
+ * tracing.
+ */
 import { mkdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
@@ -14,32 +17,35 @@ import { operationTimeoutMs } from '../scenarios/run-scenario.ts';
 
 export interface ThroughputPlan {
   nodes: number;
-  /** Numbers of closed-loop clients, each measured by itself. */
+  /** The numbers of closed-loop clients. Each is measured separately. */
   clients: readonly number[];
-  /** How long each is measured. */
+  /** The duration of each measurement. */
   seconds: number;
-  /** Before that, with at least {@link WARM_UP_CLIENTS} clients, until the code of all processes is compiled as it will be. */
+  /**
+   * The warm-up time before each measurement, with at least {@link WARM_UP_CLIENTS} clients, so that the JIT
+   * compiler has optimised all processes.
+   */
   warmUpSeconds: number;
   profile: string;
-  /** The profile's unless said. */
+  /** The default is the profile's protocol. */
   protocol?: ProtocolId | undefined;
-  /** The clusters' disks and spools go into folders of this one, and are removed. It must exist. */
+  /** An existing folder for the clusters' disks and spools, which are removed afterwards. */
   folder: string;
 }
 
 export interface ThroughputLevel {
   clients: number;
   opsPerSecond: number;
-  /** From invocation to acknowledgement, in the process that hosts the clients. */
+  /** The median latency from invocation to acknowledgement, measured in the client process. */
   p50Ms: number | null;
   p99Ms: number | null;
   acknowledged: number;
-  /** Failed, or of unknown outcome. */
+  /** The number of operations that failed or have an unknown outcome. */
   failed: number;
 }
 
 export interface TracedLevel extends ThroughputLevel {
-  /** Events of the whole run, warm-up included. */
+  /** The number of events in the whole run, including the warm-up. */
   events: number;
   gaps: number;
 }
@@ -62,21 +68,21 @@ export type Mode = 'traced' | 'untraced';
 
 const VALUE_BYTES = 128;
 const KEYS = 1_000;
-/** How long a new cluster may take until it acknowledges something. */
+/** The time limit for a new cluster's first acknowledgement. */
 const FIRST_MS_MAX = 60_000;
 const FIRST_LOOK_MS = 100;
 const WARM_UP_CLIENTS = 16;
-/** The recorder has caught up when no more than this waits for it. */
+/** The recorder counts as caught up when its backlog is at most this size. */
 const BACKLOG_BYTES_MAX = 64 * 1024;
 const CATCH_UP_MS_MAX = 60_000;
 const SNAPSHOTS_PER_SECOND = 5;
-/** Between the last change of the workload and the measuring. */
+/** The delay between the last workload change and the start of the measurement. */
 const SETTLE_MS = 500;
 
 /**
- * Measures every number of clients twice, on a new cluster each time: the processes are those of any other run. Traced and
- * untraced take turns, and so does who goes first, so that whatever else the machine does hits both. Rejects when a cluster
- * cannot start or acknowledges nothing, and when `signal` ends it.
+ * Measures each number of clients with and without tracing, each time on a new cluster of ordinary node
+ * processes. The order of the two modes alternates, so that background load affects both equally. Rejects if
+ * a cluster cannot start or acknowledges nothing, or if `signal` is aborted.
  */
 export async function measureThroughput(
   plan: ThroughputPlan,
@@ -153,7 +159,7 @@ async function measureLevel(
   }
 }
 
-/** Warms the cluster up, lets the recording catch up with that, and measures. */
+/** Warms up the cluster, waits for the recorder to catch up, and measures. */
 async function load(
   cluster: RunningCluster,
   live: LiveState<LiveSnapshot>,

@@ -1,9 +1,9 @@
-/** Windows at every zoom, and the questions that a timeline asks for one. */
+/** Generates time windows at each zoom level, and runs the queries that the Timeline makes for a window. */
 import type { ReaderProcess } from '../cluster/reader-process.ts';
 import type { Nanoseconds } from '../trace/model/events.ts';
 
 export interface Zoom {
-  /** Width of the viewport. */
+  /** The time span of the viewport. */
   spanNs: Nanoseconds;
   samples: number;
   p50Ms: number;
@@ -19,7 +19,10 @@ const ZOOMS = 8;
 const NARROWEST_NS = 20_000;
 const WINDOWS_A_ZOOM = 20;
 
-/** A viewport of a large screen, and how fine it is drawn: as `src-renderer/features/timeline` does. */
+/**
+ * The viewport width on a large screen. This and the following drawing limits mirror
+ * `src-renderer/features/timeline`.
+ */
 const PLOT_PX = 1_600;
 const COLUMN_PX_MIN = 1.5;
 const COLUMNS_MAX = 1_990;
@@ -28,7 +31,10 @@ const MESSAGES_MAX = 1_920;
 const OPERATIONS_NS_MAX = 1_000_000_000;
 const OPERATIONS_MAX = 500;
 
-/** Eight zooms in even steps, from the whole run to microseconds, each at random places. */
+/**
+ * Returns windows at random positions for eight geometrically spaced zoom levels, from the whole run down to
+ * microseconds.
+ */
 export function windowsOf(
   durationNs: Nanoseconds,
   random: () => number,
@@ -45,8 +51,8 @@ export function windowsOf(
 }
 
 /**
- * Everything that is asked for a window, which is three viewports wide, as the app asks: the answers go on as text. What is of the run as a whole is
- * asked for once, not here.
+ * Runs the queries that the app makes for one window, which is three viewports wide. As in the app, the
+ * responses stay as text. Queries about the whole run are excluded, because the app makes them only once.
  */
 export async function askWindow(
   trace: ReaderProcess,
@@ -71,7 +77,7 @@ export async function askWindow(
   ]);
 }
 
-/** 1, 2 or 5 of a decade. */
+/** Rounds up to 1, 2 or 5 times a power of ten. */
 function roundWidth(leastNs: number): Nanoseconds {
   const decade = 10 ** Math.floor(Math.log10(leastNs));
   return [1, 2, 5, 10].map((times) => times * decade).find((width) => width >= leastNs) ?? leastNs;

@@ -1,4 +1,7 @@
-/** How fast a trace of any size is recorded, opened and asked: a long simulated run, the very recorder, and fresh reader processes. */
+/**
+ * Measures how fast a trace is recorded, opened and queried, using a long simulated run, the real recorder
+ * and fresh reader processes.
+ */
 import { mkdirSync, rmSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { Reaper } from '../cluster/reaper.ts';
@@ -15,9 +18,9 @@ import { askWindow, windowsOf, type Zoom } from './trace-windows.ts';
 export interface TraceBenchPlan {
   events: number;
   seed: number;
-  /** Where spools and trace go; it must exist. */
+  /** An existing folder for the spools. */
   folder: string;
-  /** The trace to make. */
+  /** The path of the trace to create. */
   file: string;
 }
 
@@ -25,19 +28,30 @@ export interface TraceBench {
   events: number;
   fileBytes: number;
   bytesPerEvent: number;
-  /** From spools to the closed file, indexes, keyframes, densities and syncing included. */
+  /** The rate from spools to the closed file, including indexes, keyframes, densities and fsync. */
   recordEventsPerSecond: number;
-  /** The same by the processor time that it took: what a machine with nothing else to do would come to at the least. */
+  /** The same rate per second of CPU time, which is a lower bound for an otherwise idle machine. */
   recordEventsPerProcessorSecond: number;
-  /** From the start of a fresh reader process to its first answer, `info`; the best of {@link READERS}. */
+  /**
+   * The time from starting a reader process to its first response (`info`). The best of {@link READERS}
+   * attempts.
+   */
   openMs: number;
-  /** At random moments, the first question to keyframes that nobody read before. */
+  /**
+   * The 95th percentile time to query the state at random times, with keyframes that have not been read
+   * before.
+   */
   stateAtMsP95: number;
-  /** The worst of all zooms. */
+  /** The highest 95th percentile among the zoom levels. */
   windowQueryMsP95: number;
-  /** From the whole run to microseconds: everything that a timeline asks for one window. */
+  /**
+   * The time for all Timeline queries of one window, at zoom levels from the whole run down to microseconds.
+   */
   zooms: Zoom[];
-  /** Millions of bytes of the file, from the start of the processes that read a trace from elsewhere through to their verdict. */
+  /**
+   * The rate at which an external trace is verified, in millions of bytes per second, including process
+   * startup.
+   */
   verifyMBPerSecond: number;
 }
 
@@ -46,7 +60,11 @@ type Answers = Pick<TraceBench, 'stateAtMsP95' | 'windowQueryMsP95' | 'zooms'>;
 const READERS = 3;
 const STATES = 100;
 
-/** Makes the trace and measures it. @param tell hears what is going on, in words */
+/**
+ * Creates the trace and measures it.
+ *
+ * @param tell Receives progress messages.
+ */
 export async function benchTrace(plan: TraceBenchPlan, tell: (text: string) => void): Promise<TraceBench> {
   const spoolFolder = path.join(plan.folder, 'spools');
   mkdirSync(spoolFolder);
@@ -114,7 +132,7 @@ async function measureOpening(file: string, reaper: Reaper): Promise<number> {
   return round(best);
 }
 
-/** @throws when the trace that has just been recorded is not sound */
+/** @throws If the trace that was just recorded is damaged. */
 async function measureVerification(file: string, bytes: number, reaper: Reaper): Promise<number> {
   const startedMs = performance.now();
   const problems = await new Verification(file, reaper, () => undefined).ended;
@@ -156,7 +174,7 @@ async function measureAnswers({ seed, file }: TraceBenchPlan, reaper: Reaper): P
   }
 }
 
-/** The smallest value that at least this share does not exceed. */
+/** Returns the nearest-rank quantile, for `of` between 0 and 1. */
 function share(values: readonly number[], of: number): number {
   const ascending = [...values].sort((a, b) => a - b);
   return round(ascending[Math.ceil(of * ascending.length) - 1] ?? 0);

@@ -1,4 +1,4 @@
-/** `--option name=value`: the protocol's options on the command line, laid over those of profile and scenario. */
+/** The `--option name=value` flag, which overrides the protocol options of the profile and the scenario. */
 import type { Command } from 'commander';
 import { parse } from 'yaml';
 import {
@@ -14,7 +14,7 @@ import { BUG_CHOICES } from '../scenarios/with-bug.ts';
 import type { PlantedBug } from '../node/planted-bugs.ts';
 import { UsageError } from './output.ts';
 
-/** `what` says in a few words what giving an option does. */
+/** Adds `--option` to a command. `what` is a short description of its effect, for the help text. */
 export function addOptionFlag(command: Command, what: string): Command {
   return command.option(
     '--option <name=value>',
@@ -23,7 +23,10 @@ export function addOptionFlag(command: Command, what: string): Command {
   );
 }
 
-/** What the flags say, later ones over earlier ones. Throws {@link UsageError} for an unknown name or a value that makes no sense. */
+/**
+ * Parses the `--option` flags. Later flags override earlier ones. Throws {@link UsageError} for an unknown
+ * name or an invalid value.
+ */
 export function readOptionFlags(flags: readonly string[] = []): OptionOverrides {
   const fields: Record<string, unknown> = {};
   for (const flag of flags) {
@@ -43,7 +46,7 @@ export function readOptionFlags(flags: readonly string[] = []): OptionOverrides 
   return optionsSchema.parse(fields);
 }
 
-/** Lays what flags say over options. Throws {@link UsageError} when the outcome makes no sense or is unsafe. */
+/** Applies overrides to the base options. Throws {@link UsageError} if the result is invalid or unsafe. */
 export function optionsWithFlags(
   protocol: string,
   base: ProtocolOptions,
@@ -57,8 +60,9 @@ export function optionsWithFlags(
 }
 
 /**
- * What the flags say where the rest is drawn, and drawn so that it goes with it, for clusters of any of these numbers of voters. Throws
- * {@link UsageError} when that makes no sense or is unsafe.
+ * Parses the `--option` flags for random schedules, in which the other options are generated to be
+ * compatible. Throws {@link UsageError} if the options are invalid or unsafe for any of the given cluster
+ * sizes.
  */
 export function readOptionFlagsForDrawing(
   protocol: string,
@@ -86,7 +90,7 @@ export function readOptionFlagsForDrawing(
   return given;
 }
 
-/** Throws {@link UsageError} that names the known ones for any other. */
+/** Parses `--bug`. For an unknown bug, throws a {@link UsageError} that lists the valid ones. */
 export function readBug(name: string | undefined): PlantedBug | 'none' | undefined {
   if (name === undefined) return undefined;
   const bug = BUG_CHOICES.find((known) => known === name);
@@ -95,7 +99,7 @@ export function readBug(name: string | undefined): PlantedBug | 'none' | undefin
   return bug;
 }
 
-/** Throws {@link UsageError} that names the known ones for any other. */
+/** Parses `--protocol`. For an unknown protocol, throws a {@link UsageError} that lists the valid ones. */
 export function readProtocol(name: string | undefined): ProtocolId | undefined {
   if (name === undefined || isProtocol(name)) return name;
   throw new UsageError(
@@ -122,7 +126,7 @@ function readFlag(flag: string): [name: string, value: unknown] {
   return [name, value];
 }
 
-/** `a.b` and v as `{ a: { b: v } }`. */
+/** Converts the name `a.b` and a value `v` to `{ a: { b: v } }`. */
 function nested(name: string, value: unknown): Record<string, unknown> {
   return name.split('.').reduceRight<unknown>((inner, part) => ({ [part]: inner }), value) as Record<
     string,

@@ -1,14 +1,17 @@
-/** What commands share: JSON on standard output and nothing else there, progress on standard error. */
+/** Output helpers for all commands. Results go to standard output, and progress goes to standard error. */
 
-/** Bad usage or input: exit 2. The message names what, where and the remedy. */
+/**
+ * An error in the usage or input, which results in exit code 2. The message says what is wrong, where, and
+ * how to fix it.
+ */
 export class UsageError extends Error {}
 
 export function printJson(value: object): void {
-  // What is made harmless reads the same in JSON.
+  // The `\uXXXX` escapes are valid JSON, so parsers read the original text.
   process.stdout.write(`${harmless(JSON.stringify(value, undefined, 2))}\n`);
 }
 
-/** Writes a result for people. */
+/** Prints a human-readable result to standard output. */
 export function print(text: string): void {
   process.stdout.write(`${harmless(text)}\n`);
 }
@@ -18,8 +21,8 @@ export function progress(text: string): void {
 }
 
 /**
- * A title or a value may hold anything: control characters would clear the terminal, or colour what is ours, and marks of direction would turn it
- * round.
+ * Escapes control and bidirectional characters. Titles and values are untrusted, and could otherwise clear
+ * the terminal, recolour the output or reverse its direction.
  */
 export function harmless(text: string): string {
   return text.replaceAll(
@@ -28,7 +31,7 @@ export function harmless(text: string): string {
   );
 }
 
-/** Lines of columns, the first row as the heading; numbers to the right. */
+/** Formats rows as aligned columns. The first row is the heading, and numbers are right-aligned. */
 export function table(rows: readonly (readonly (string | number)[])[]): string {
   const widths: number[] = [];
   for (const row of rows) {

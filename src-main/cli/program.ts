@@ -1,4 +1,4 @@
-/** All commands, and what a failure of theirs means to whoever called. */
+/** Sets up the commands, runs the requested one, and maps its errors to exit codes. */
 import { Command, CommanderError } from 'commander';
 import { settleAfterTheDead } from '../lab/after-the-dead.ts';
 import { TraceRefused } from '../trace/reader/trace-refused.ts';
@@ -10,19 +10,22 @@ import { FileError } from '../scenarios/text-file.ts';
 import { COMMANDS, type AddCommand } from './commands.ts';
 import { harmless, progress, UsageError } from './output.ts';
 
-/** The one that is asked for, or all of them where the answer speaks of all: help, or a name that nobody has. */
+/** Loads the requested command, or all commands if they must be listed for help or an unknown name. */
 function asked(args: readonly string[]): Promise<AddCommand[]> {
   const one = Object.hasOwn(COMMANDS, args[0] ?? '') ? COMMANDS[args[0] ?? ''] : undefined;
   return Promise.all((one === undefined ? Object.values(COMMANDS) : [one]).map((load) => load()));
 }
 
-/** They do without the data folder. */
+/** The commands that skip crash recovery because they create no runs in the data folder. */
 const MAKES_NOTHING: ReadonlySet<string> = new Set(['schema', 'doctor', 'check-history']);
 
-/** An empty text can be looked for, and can have been stored. */
+/** Matches the options that may be empty. An empty string is a valid search text or stored value. */
 const MAY_BE_EMPTY = /<(?:text|value)>/;
 
-/** A shell makes an empty text of a variable that is not set, and an empty path would be the current folder. */
+/**
+ * Rejects empty arguments. The shell expands an unset variable to an empty string, and an empty path would
+ * mean the current folder.
+ */
 function refuseEmpty(command: Command): void {
   const option = command.options.find(
     (one) =>
@@ -34,7 +37,7 @@ function refuseEmpty(command: Command): void {
   if (empty !== undefined) throw new UsageError(`${empty} is empty: say what it is to be, or leave it away.`);
 }
 
-/** Exit 0: what was asked holds; 1: it does not; 2: bad usage or input. */
+/** Returns the exit code: 0 on success, 1 if a check or expectation failed, 2 for invalid usage or input. */
 async function main(args: string[]): Promise<number> {
   let code = 0;
   const program = new Command(commandText('').trim())
@@ -62,7 +65,7 @@ async function main(args: string[]): Promise<number> {
   return code;
 }
 
-// Whoever reads our output may have had enough of it (`| head`): that is no failure of ours.
+// Ignore EPIPE: the reader may close the pipe early, as `| head` does.
 for (const stream of [process.stdout, process.stderr]) {
   stream.on('error', (error: NodeJS.ErrnoException) => {
     if (error.code !== 'EPIPE') throw error;

@@ -1,4 +1,4 @@
-/** What came out of a scenario's run, for people. */
+/** Formats the result of a scenario run for the terminal. */
 import type { ScenarioResult } from '../scenarios/judge.ts';
 import type { Scenario } from '../scenarios/scenario.ts';
 import { sizeText } from '../trace/model/amounts.ts';
@@ -42,7 +42,7 @@ function electionRows({ protocol, elections }: ScenarioResult): (string | number
   ];
 }
 
-/** Where nobody leads there are no elections to tell of. */
+/** Basic Paxos has no elections, so ballots are listed instead. */
 function ballotRows(ballots: readonly BallotCount[]): (string | number)[][] {
   return [
     ['proposer', 'ballots chosen', 'ballots outbid'],
@@ -54,7 +54,7 @@ function inMs(ms: number | null): string {
   return ms === null ? '-' : ms.toFixed(1);
 }
 
-/** Stretches that no election ended. */
+/** Describes the leaderless periods that did not end with an election. */
 function interruptionWords({ protocol, leaderless }: ScenarioResult): string[] {
   return leaderless
     .filter(({ term }) => term === null)
@@ -65,7 +65,7 @@ function interruptionWords({ protocol, leaderless }: ScenarioResult): string[] {
     });
 }
 
-/** A planted bug that breaks nothing looks like none, so it is named. */
+/** Names the planted bug, because a run in which it causes no violation looks like a correct run. */
 function bugWords({ bug }: Scenario, { findings }: ScenarioResult): string[] {
   if (bug === undefined) return [];
   const outcome =
@@ -82,7 +82,10 @@ function verdictWords({ ok, interrupted, expectations }: ScenarioResult): string
   return `INTERRUPTED before its steps were done${isBroken ? ', and NOT as expected' : ''}`;
 }
 
-/** A soak expects the same in every round: what was met again and again is told once, with what was measured last. */
+/**
+ * Lists the expectations. A soak test repeats them every round, so each met expectation is shown once, with
+ * its last measurement.
+ */
 function expectationWords({ expectations }: ScenarioResult): string[] {
   const lines: string[] = [];
   const times = new Map<string, number>();

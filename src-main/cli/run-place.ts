@@ -1,4 +1,4 @@
-/** Where a run's disks and its trace go, and what becomes of what stands there already. */
+/** Chooses where a run stores its disks and trace, and handles files that already exist there. */
 import {
   closeSync,
   existsSync,
@@ -26,13 +26,16 @@ import { UsageError } from './output.ts';
 export interface RunPlace {
   folder: string;
   traceFile: string;
-  /** An older trace of the same name can go now. */
+  /** Call this once the run has started. It deletes an older trace with the same name. */
   started(): void;
-  /** `failure`: why the run came to no result. Events that are not in the trace stay where whoever opens it next finds them. */
+  /**
+   * Cleans up after the run. If `failure` gives a reason why it ended without a result, unrecorded events are
+   * kept and recovered when the trace is next opened.
+   */
   cleanUp(failure?: string): void;
 }
 
-/** Where disks and trace go. Throws {@link UsageError} before anything is made. */
+/** Chooses the locations of the disks and the trace. Throws {@link UsageError} before creating anything. */
 export function choosePlace(
   flags: { keepDisks?: string; trace?: string },
   runId: string,
@@ -53,7 +56,10 @@ export function choosePlace(
   return recordedPlace(runId, path.join(tmpdir(), `quorum-lab-run-${runId}`), traceFile, 'trace');
 }
 
-/** A simulated run is in its trace when it is over, whole, or nowhere: its trace replaces an older one at once, and nothing waits for anybody. */
+/**
+ * A simulated run writes either a complete trace or none. It replaces an older trace in one step and needs no
+ * crash recovery.
+ */
 function simulatedPlace(runId: string, traceFile: string | undefined): RunPlace {
   if (traceFile !== undefined) {
     const { folder, remove } = makeScratch('run');
@@ -69,7 +75,12 @@ function simulatedPlace(runId: string, traceFile: string | undefined): RunPlace 
   return { folder, traceFile: traceFileOf(folder), started, cleanUp };
 }
 
-/** Should this process be killed, the next lab finds the spools, and the older trace. @param kept what a person looks for later */
+/**
+ * Registers the recording, so that if this process is killed, the next lab finds the spools and the older
+ * trace.
+ *
+ * @param kept What the user wants to keep after the run.
+ */
 function recordedPlace(
   runId: string,
   folder: string,
@@ -99,7 +110,7 @@ function recordedPlace(
         return;
       }
       recorded.end();
-      // Nothing was recorded: disks alone are no run.
+      // If nothing was recorded, the disks alone are not worth keeping.
       const isNoRun = !existsSync(traceFile) && !existsSync(path.join(folder, 'spool'));
       if (temporary || (kept === 'run' && isNoRun)) rmSync(folder, { recursive: true, force: true });
     },
@@ -112,7 +123,10 @@ interface Noted {
   leave(reason: string): void;
 }
 
-/** Without a data folder that can be written there is no such note, and the run goes on all the same. */
+/**
+ * Registers the recording for crash recovery. If the data folder is not writable, the run continues
+ * unregistered.
+ */
 function noteRecording(run: Parameters<Recordings['begin']>[0]): Noted {
   try {
     const recordings = new Recordings(openDataRoot().recordings);
@@ -143,7 +157,10 @@ function requireEmpty(folder: string): void {
     throw new UsageError(`--keep-disks ${folder}: the folder is not empty. Name a new one.`);
 }
 
-/** Permissions do not tell (root has them all, and a file system may be read-only or full), so something is made there. */
+/**
+ * Tests by creating a folder. Permissions are not reliable: root has all of them, and a file system may be
+ * read-only or full.
+ */
 function requireWritable(folder: string, flag: string): void {
   if (!existsSync(folder))
     throw new UsageError(`${flag}: the folder ${folder} does not exist. Name a folder that can be written.`);
@@ -157,7 +174,10 @@ function requireWritable(folder: string, flag: string): void {
   }
 }
 
-/** An older trace is replaced once the new run has started; any other file is not touched. */
+/**
+ * Validates the `--trace` path and returns it resolved. An existing trace may be replaced once the run
+ * starts, but other files are never overwritten.
+ */
 export function checkTraceFile(given: string): string {
   const file = path.resolve(given);
   requireWritable(path.dirname(file), '--trace');
@@ -175,11 +195,11 @@ function isTaken(file: string): boolean {
   try {
     return new Recordings(openDataRoot().recordings).isTaken(file);
   } catch {
-    return false; // without a data folder nobody noted it
+    return false; // Without a data folder, no recordings are registered.
   }
 }
 
-/** SQLite keeps the application's id at byte 68 of the file. */
+/** SQLite stores the application id at byte 68 of the file. */
 function isTrace(file: string): boolean {
   const header = Buffer.alloc(72);
   const descriptor = openSync(file, 'r');

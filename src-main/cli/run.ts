@@ -1,4 +1,7 @@
-/** `lab run SCENARIO`: one scenario on real processes or in the simulation, with its verdict. */
+/**
+ * `quorum-lab run SCENARIO`: runs one scenario on real processes or in the simulation, and prints its
+ * verdict.
+ */
 import { commandText } from '../runtime/started-as.ts';
 import { PROTOCOLS } from '../consensus/protocols.ts';
 import { existsSync } from 'node:fs';
@@ -144,7 +147,8 @@ async function run(name: string, flags: RunFlags): Promise<number> {
     ended.abort();
     finishing.start();
   });
-  // A simulation ends in virtual time, and a soak with a whole round.
+  // No timer is needed for a simulation, which ends in virtual time, or for a soak test, which finishes its
+  // current round.
   const isCutShort = forMs !== undefined && engine === 'process' && !isSoak(scenario.steps);
   const timer = isCutShort ? setTimeout(() => ended.abort(), forMs) : undefined;
   const plan = {
@@ -157,7 +161,8 @@ async function run(name: string, flags: RunFlags): Promise<number> {
     let result: ScenarioResult;
     if (engine === 'simulation') {
       progress(`${scenario.title}: ${header.nodes.length} simulated nodes, run ${header.runId}`);
-      // The simulation is a third of what would be loaded, and real nodes would wait for that.
+      // Loaded on demand: the simulation is a third of the code to load, which would delay runs on real
+      // processes.
       const { runSimulated } = await import('../scenarios/run-simulated.ts');
       result = await runSimulated({ ...plan, onProgress: (next) => finishing.update(next) });
       place.started();
@@ -206,7 +211,7 @@ function open(name: string, protocol: string | undefined): { scenario: Scenario;
   return isName ? shippedScenario(name, protocol) : readScenario(name);
 }
 
-/** Says who leads, whenever that changes. */
+/** Returns a listener that prints the leader whenever it changes. */
 function leaderTeller(protocol: string): (snapshot: LiveSnapshot) => void {
   let told: string | undefined;
   return (snapshot) => {

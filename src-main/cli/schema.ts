@@ -1,4 +1,7 @@
-/** `lab schema scenario`: the JSON Schema by which an editor completes and checks such a file, wherever it lies. */
+/**
+ * `quorum-lab schema KIND`: prints the JSON Schema that editors use to complete and validate that kind of
+ * file.
+ */
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Command } from 'commander';

@@ -1,4 +1,4 @@
-/** `lab serve`: the window for a browser on this machine. */
+/** `quorum-lab serve`: serves the window to a browser on this machine. */
 import type { Command } from 'commander';
 import { startBrowserHost } from '../browser/server.ts';
 import { print, printJson, progress, UsageError, wholeNumber } from './output.ts';
@@ -28,12 +28,13 @@ async function serve(open: string[], flags: { port: string; json?: boolean }): P
   else print(`Quorum Lab is at ${host.address}`);
   progress('The address lets one browser in, once. Ctrl+C stops the lab and every cluster it runs.');
   await new Promise<void>((resolve) => {
-    // Not once: Ctrl+C in a terminal comes from the terminal, from npm and from the launcher, and a run is being closed.
+    // Use `on`, not `once`: one Ctrl+C arrives from the terminal, npm and the launcher, and must not
+    // interrupt the closing of a run.
     for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => resolve());
-    // Whoever started it with a channel has ended.
+    // The parent process that started this one with an IPC channel has exited.
     process.once('disconnect', () => resolve());
   });
   await host.close();
-  // A browser may hold its connections open; everything that matters is closed by now.
+  // Exit explicitly, because a browser may keep its connections open. Everything important is already closed.
   process.exit(0);
 }

@@ -1,4 +1,4 @@
-/** `lab simulate`: random schedules in virtual time, hunting for what breaks a rule. */
+/** `quorum-lab simulate`: runs random schedules in virtual time to find rule violations. */
 import { isProtocol, protocolIdOf, PROTOCOLS } from '../consensus/protocols.ts';
 import { mkdirSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -34,12 +34,12 @@ interface SimulateFlags {
   json?: boolean;
 }
 
-/** The report as it is printed. */
+/** A violation as it appears in the report. */
 interface Violation {
   readonly seed: number;
   readonly rule: string;
   readonly shrunkEvents: number;
-  /** The trace of the shrunk schedule; the schedule itself lies beside it. */
+  /** The trace of the shrunk schedule. The schedule file is saved next to it. */
   readonly trace: string;
   readonly text: string;
 }
@@ -53,7 +53,7 @@ export interface SimulationReport {
   readonly traceHash: string;
 }
 
-/** So many violations say that something is broken; more would say it no better. */
+/** The command stops after this many violations, because more would add little. */
 const VIOLATIONS_MAX = 20;
 const SCHEDULES_MAX = 10_000_000;
 
@@ -124,7 +124,7 @@ async function replay(file: string, place: Place): Promise<SimulationReport> {
   };
 }
 
-/** @throws UsageError when what is asked for makes no sense or is unsafe */
+/** @throws UsageError if the flags are invalid or unsafe. */
 function requestOf({ protocol, bug, nodes, option }: SimulateFlags): DrawRequest {
   const id = protocolIdOf(protocol);
   const bugs = simulatedBugsOf(id);
@@ -169,7 +169,7 @@ async function record(schedule: Schedule, finding: RunFinding, place: Place): Pr
 }
 
 interface Place {
-  /** Where the trace goes. One that is there is replaced when the new one is whole. */
+  /** Returns the path for a trace. An existing file is replaced once the new trace is complete. */
   traceFile(runId: string, name: string): string;
 }
 

@@ -1,15 +1,15 @@
-/** Runs the command that was asked for. */
+/** Enables the compile cache and runs the requested command. */
 import module from 'node:module';
 import { compileCacheFolder } from '../cluster/compile-cache.ts';
 import { labVersion } from '../runtime/version.ts';
 
-// Before anything else is loaded, or it would be compiled anew.
+// Enable the cache before loading anything else, or those modules would be compiled again.
 if (compileCacheFolder !== undefined) {
   module.enableCompileCache(compileCacheFolder);
-  // Its threads and processes go by this.
+  // Worker threads and child processes use this variable.
   process.env['NODE_COMPILE_CACHE'] ??= compileCacheFolder;
 }
 const [asked, ...others] = process.argv.slice(2);
-// What every command needs takes longer to load than this answer.
+// Answer `--version` here, because loading the commands would take much longer.
 if (asked === '--version' && others.length === 0) console.log(labVersion());
 else await import('./program.ts');

@@ -1,4 +1,4 @@
-/** `lab trace export` and `lab trace import`. */
+/** `quorum-lab trace export` and `quorum-lab trace import`. */
 import path from 'node:path';
 import type { Command } from 'commander';
 import { labVersion } from '../runtime/version.ts';
@@ -72,7 +72,7 @@ interface ImportFlags {
   json?: boolean;
 }
 
-/** Loaded when it is needed: most of what `lab trace` does needs no id. */
+/** Generates an id. `uuid` is loaded on demand, because most `trace` subcommands do not need it. */
 async function newId(): Promise<string> {
   const { v7 } = await import('uuid');
   return v7();
@@ -130,7 +130,7 @@ async function errand<T>(begin: (reaper: Reaper) => Errand<T>): Promise<T> {
   }
 }
 
-/** A line a second on standard error. */
+/** Returns a listener that prints progress to standard error once per second. */
 function telling(): (at: Progress) => void {
   let toldMs = performance.now();
   return ({ phase, done, total }) => {

@@ -1,4 +1,7 @@
-/** `lab trace info|events|state FILE`: what a trace holds; and the subcommands beside. */
+/**
+ * `quorum-lab trace`: the `info`, `events`, `state` and `scenario` subcommands. It also registers `export`
+ * and `import`.
+ */
 import { existsSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import type { Command } from 'commander';
@@ -32,7 +35,7 @@ export function addTrace(program: Command, finish: (code: number) => void): void
     .action(async (file: string, flags: { out: string; force?: boolean }) => {
       if (flags.out !== '-' && flags.force !== true && existsSync(flags.out))
         throw new UsageError(`--out ${flags.out}: the file exists. Name another one, or add --force.`);
-      // What it takes to write scenarios takes longer to load than a question to a trace.
+      // Loaded on demand, because the scenario writer takes longer to load than a trace query takes to run.
       const { recordedScenario } = await import('../lab/recorded-scenario.ts');
       await reading(file, async (reader) => {
         const text = await recordedScenario((query, params) => reader.query(query, params));
@@ -134,7 +137,7 @@ async function reading(
     try {
       await use(reader, reaper);
     } catch (error) {
-      // What the file cannot answer is the file's fault: it is damaged, or too large to be read through.
+      // A failed query is an input error: the file is damaged or too large to scan.
       throw new UsageError(reasonOf(error));
     } finally {
       await reader.close();
@@ -154,13 +157,13 @@ function writeOut(file: string, text: string): void {
   }
 }
 
-/** Events in the spools of a killed lab still belong into the run's trace. */
+/** Adds to the trace any events that a killed lab left in its spools. */
 async function finishRecording(file: string, reaper: Reaper): Promise<void> {
   let root: DataRoot;
   try {
     root = openDataRoot();
   } catch {
-    return; // without a data folder nobody noted where spools are
+    return; // Without a data folder, no spool locations are registered.
   }
   if (!existsSync(root.recordings) || readdirSync(root.recordings).length === 0) return;
   const { Recordings } = await import('../lab/recordings.ts');
@@ -169,7 +172,7 @@ async function finishRecording(file: string, reaper: Reaper): Promise<void> {
   );
 }
 
-/** What is wrong with the file; null where nobody asked. */
+/** The problems found in the file, or null if it was not verified. */
 type Verified = readonly string[] | null;
 
 function isSound(verified: Verified): boolean {
@@ -281,7 +284,7 @@ async function events(
   json: boolean,
 ): Promise<void> {
   const found = await reader.query('events', { ...span, limit, filter });
-  // A search for a text is answered part by part.
+  // A text search returns its results in several parts.
   let fromNs = found.goOnNs;
   while (fromNs !== undefined) {
     progress(`searched up to ${(fromNs / 1e9).toFixed(3)} s`);

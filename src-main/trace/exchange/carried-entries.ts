@@ -2,7 +2,10 @@ import type { LogIndex } from '../../consensus/replica.ts';
 
 type Range = readonly [first: LogIndex, last: LogIndex];
 
-/** The places in the log whose entries a message carries, or which it answers for, holes left out: `5–9, 11`. Undefined where there are none. */
+/**
+ * Formats the log indexes that a message carries or acknowledges, such as `5–9, 11`. Returns undefined if
+ * there are none.
+ */
 export function carriedEntries(body: object): string | undefined {
   const { entries, slots } = body as {
     readonly entries?: { readonly terms?: unknown } | null;
@@ -13,7 +16,7 @@ export function carriedEntries(body: object): string | undefined {
   const ranges: [LogIndex, LogIndex][] = [];
   for (const [first, last] of told.map(rangeOf)) {
     const before = ranges[ranges.length - 1];
-    // Runs of several terms may follow each other without a hole.
+    // Merge adjacent runs, which can have different terms.
     if (before?.[1] === first - 1) before[1] = last;
     else ranges.push([first, last]);
   }
@@ -21,7 +24,7 @@ export function carriedEntries(body: object): string | undefined {
   return ranges.map(([first, last]) => (first === last ? String(first) : `${first}–${last}`)).join(', ');
 }
 
-/** As messages of Paxos write one, or as a run of terms. */
+/** Reads a range from a Paxos `[first, last]` pair or from a term run. */
 function rangeOf(told: unknown): Range {
   if (Array.isArray(told)) return [Number(told[0]), Number(told[1])];
   const { first, last } = (told ?? {}) as { readonly first?: unknown; readonly last?: unknown };

@@ -1,6 +1,6 @@
 /**
- * Makes a trace of the lines that CCF writes of its consensus. They are put into the words of etcd-io/raft, whose lines tell the same: what a node is
- * like when something happens.
+ * Imports the consensus trace of CCF. Its lines are translated to the trace format of etcd-io/raft, which
+ * records the same information: a node's state at each event.
  */
 import { readCcfLine } from './ccf-line.ts';
 import { CcfNode } from './ccf-node.ts';
@@ -31,11 +31,11 @@ const CCF: Source = {
   ],
 };
 const LINE_BYTES_MAX = 4 * 1024 * 1024;
-/** As much of a hash as tells its nodes apart. */
+/** Node ids are hashes, shortened to the shortest unique prefix within these limits. */
 const NAME_LENGTH_MIN = 8;
 const NAME_LENGTH_MAX = 31;
 
-/** @throws ExchangeRefused that names file, line and field */
+/** @throws ExchangeRefused with the file, line and field at fault. */
 export function importCcf(job: ImportJob): ImportedRun {
   const { file, progress } = job;
   const reading = new EtcdImport(job, CCF);
@@ -56,17 +56,17 @@ export function importCcf(job: ImportJob): ImportedRun {
   return reading.finish();
 }
 
-/** Tests number their lines in the same field. */
+/** Returns the line's timestamp. CCF's tests put a line counter in the same field. */
 function timeOf({ h_ts: logged }: { readonly h_ts?: unknown }): unknown {
   return typeof logged === 'string' && logged.includes('-') ? logged : undefined;
 }
 
-/** Nodes of CCF are named by hashes, those of its tests by numbers. */
+/** Assigns short node names. CCF identifies nodes by hashes, or by numbers in its tests. */
 class Names {
   readonly #names = new Map<string, string>();
   readonly #taken = new Set<string>();
 
-  /** undefined: it differs from another one only far behind. */
+  /** Returns the short name, or undefined if no prefix up to the maximum length is unique. */
   of(id: string): string | undefined {
     const known = this.#names.get(id);
     if (known !== undefined) return known;

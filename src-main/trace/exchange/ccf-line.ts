@@ -1,4 +1,7 @@
-/** One line of a trace of CCF's consensus (`raft.h`, built with `CCF_RAFT_TRACING`), checked: what a node did, and its state at that moment. */
+/**
+ * Parses and validates one line of a CCF consensus trace (`raft.h`, built with `CCF_RAFT_TRACING`): a node's
+ * action and its state at that time.
+ */
 import { z } from 'zod';
 import { refused } from './json-line.ts';
 import type { Fields } from './json-line.ts';
@@ -12,7 +15,7 @@ const index = natural.max(1_000_000_000);
 
 const nodes = z.record(z.string().regex(/^[\w-]{1,128}$/), z.unknown());
 
-/** The nodes that vote from an entry on. */
+/** The voters from a given log index on. */
 const configurationSchema = z
   .object({ idx: index, nodes })
   .transform(({ idx, nodes }) => ({ idx, nodes: Object.keys(nodes) }));
@@ -47,7 +50,7 @@ const lineSchema = z.object({
   to_node_id: id.optional(),
   from_node_id: id.optional(),
   configurations: z.array(configurationSchema).max(1_000).optional(),
-  // What happens to which entry stands beside the rest, or apart from it, as versions go.
+  // Depending on the CCF version, the index and configuration are top-level fields or are nested in `args`.
   idx: index.optional(),
   nodes: nodes.optional(),
   new_configuration: configurationSchema.optional(),
@@ -57,17 +60,21 @@ const lineSchema = z.object({
 type Written = z.infer<typeof lineSchema>;
 
 export interface CcfLine extends Omit<Written, 'idx' | 'nodes' | 'new_configuration' | 'args'> {
-  /** The entry that is committed, or that holds a configuration. */
+  /** The index of the entry that is committed or that holds a configuration. */
   readonly idx: number | undefined;
   /** The configuration that is added. */
   readonly added: CcfConfiguration | undefined;
 }
 
-/** It stands bare, or in the field `msg` of a logger's line. undefined for a line of something else. @throws ExchangeRefused that names the field */
+/**
+ * Parses a line, either bare or wrapped in a logger's `msg` field. Returns undefined for unrelated lines.
+ *
+ * @throws ExchangeRefused with the name of the invalid field.
+ */
 export function readCcfLine(file: string, number: number, fields: Fields): CcfLine | undefined {
   const { msg } = fields;
   const inner = typeof msg === 'object' && msg !== null ? (msg as Fields) : fields;
-  // Others are commands to the nodes, or of another part of the program.
+  // Other lines are commands to the nodes, or come from other parts of CCF.
   if (typeof inner['function'] !== 'string' || inner['state'] === undefined) return undefined;
   const read = lineSchema.safeParse(inner);
   if (read.success) return inOneForm(read.data);
