@@ -6,7 +6,7 @@ import { useRunStore } from '../../stores/run.ts';
 import { REPORT_SECTIONS } from './report-data.ts';
 import { useReportStore } from './report-store.ts';
 
-/** What a report is to hold and as what it is saved. */
+/** The dialog for choosing the sections and the format of a report. */
 const report = useReportStore();
 const run = useRunStore();
 const connection = useConnectionStore();

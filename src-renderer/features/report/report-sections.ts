@@ -1,4 +1,4 @@
-/** The parts of a report behind the marked moments: tables, a chart, and the settings. */
+/** The sections of a report that follow the bookmarks: the tables, the latency chart and the settings. */
 import {
   ASPECT_NAMES,
   certaintyOf,
@@ -78,7 +78,10 @@ function msText(measure: RunMeasure, coverage: Coverage, ms: number | null): str
   return qualified(ms === null ? '–' : milliseconds(ms), certaintyOf(measure, coverage, ms));
 }
 
-/** The text of an empty section. `absent` says that nothing happened, which only full coverage can show. */
+/**
+ * Returns the text of an empty section. `absent` claims that nothing happened, so it is used only if the
+ * trace fully records this aspect.
+ */
 function emptyText(aspect: Aspect, coverage: Coverage, absent: string): string {
   if (coverage[aspect] === 'full') return absent;
   const name = ASPECT_NAMES[aspect];
@@ -87,7 +90,7 @@ function emptyText(aspect: Aspect, coverage: Coverage, absent: string): string {
     : `Unknown: none is recorded, but the trace records ${name} only in part.`;
 }
 
-/** Where nobody leads. */
+/** Renders the ballots table, which replaces the elections table for basic Paxos. */
 function ballots({ totals }: ReportData): Markup {
   return table({
     id: 'elections',
@@ -214,7 +217,7 @@ export function faults({ faults: rows, exits, info }: ReportData): Markup {
   });
 }
 
-/** Takes the place of the faults in a trace that does not record them. */
+/** Lists process exits in place of the faults, for a trace that does not record faults. */
 function processExits(exits: readonly EventDetail[], info: TraceInfo): Markup {
   return table({
     id: 'faults',
@@ -234,7 +237,10 @@ function processExits(exits: readonly EventDetail[], info: TraceInfo): Markup {
   });
 }
 
-/** `meanMs 20, jitterMs 5`; a partition's shape is in its title. */
+/**
+ * Formats fault parameters, such as `meanMs 20, jitterMs 5`. A partition's shape is omitted because it is in
+ * the title.
+ */
 function parameterWords(parameters: object): string {
   const words = Object.entries(parameters).flatMap(([name, value]) =>
     name === 'shape' ? [] : [`${name} ${typeof value === 'object' ? JSON.stringify(value) : String(value)}`],

@@ -15,7 +15,7 @@ import type { AskRun, ReportSection } from './report-data.ts';
 import { gatherReport, REPORT_SECTIONS } from './report-data.ts';
 import { reportPage } from './report-page.ts';
 
-/** A report of the open run: what it is to hold, and how far its making has come. */
+/** The options of the report dialog, and the progress of generating the report. */
 export const useReportStore = defineStore('report', () => {
   const bridge = useBridge();
   const run = useRunStore();
@@ -25,12 +25,15 @@ export const useReportStore = defineStore('report', () => {
   const sections = ref<ReportSection[]>(REPORT_SECTIONS.map(({ name }) => name));
   const redacted = ref(false);
   const format = ref<WindowReport['format']>('html');
-  /** While a report is made: the share that is done, 0 to 1. */
+  /** The fraction that is done (0 to 1), or null if no report is being generated. */
   const progress = ref<number | null>(null);
   const error = ref<string | null>(null);
   const busy = computed(() => progress.value !== null);
 
-  /** Makes the report and hands it to the host; the dialog stays open with the reason where that fails. */
+  /**
+   * Generates the report and asks the host to save it. If that fails, the dialog stays open and shows the
+   * error.
+   */
   async function make(): Promise<void> {
     const { runId } = run;
     if (busy.value || runId === null) return;

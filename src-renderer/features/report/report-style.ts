@@ -1,7 +1,7 @@
-/** How a report looks: on light ground, on a screen and on paper. */
+/** The style sheet of a report, for screen and print. */
 import type { Tokens } from '../../drawing/tokens.ts';
 
-/** The style sheet; its colours are those of the window's light theme. */
+/** Returns the report's CSS, using the given colours (those of the light theme). */
 export function reportStyle({ colour, term }: Tokens): string {
   const colours = Object.entries(colour).map(([name, value]) => `--${name}:${value}`);
   const terms = [1, 2, 3, 4, 5, 6].map((number) => `--term-${number}:${term(number)}`);

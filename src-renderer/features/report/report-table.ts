@@ -1,4 +1,4 @@
-/** Tables of a report. */
+/** Helpers for the tables of a report. */
 import type { TraceInfo } from '../../../src-main/api/index.ts';
 import { formatLink } from '../../../src-main/api/links.ts';
 import { count } from '../../wording/figures.ts';
@@ -16,7 +16,7 @@ export interface TablePart {
   rows: readonly Markup[];
 }
 
-/** A section that is one table, or says why there is none. */
+/** Renders a section with one table, or with the text `none` if there are no rows. */
 export function table(part: TablePart): Markup {
   const content =
     part.rows.length === 0
@@ -45,7 +45,7 @@ export function table(part: TablePart): Markup {
   </section>`;
 }
 
-/** `#` marks a column of numbers; an empty heading is no heading. */
+/** Renders column headings. A leading `#` marks a numeric column, and an empty name gives an empty cell. */
 export function headings(...names: string[]): Markup[] {
   return names.map((name) => {
     if (name === '') return html`<td></td>`;
@@ -61,7 +61,7 @@ export function numbers(...values: (string | number)[]): Markup[] {
   );
 }
 
-/** A link that opens the moment in the lab. */
+/** Renders a link that opens this point of the run in Quorum Lab. */
 export function linkTo({ runId }: TraceInfo, atNs: number, select?: string): Markup {
   const link = formatLink({
     runId,

@@ -6,12 +6,12 @@ import { useRunsStore } from '../../stores/runs.ts';
 import { counted } from '../../wording/figures.ts';
 import { useAgainStore } from './again-store.ts';
 
-/** The dialog that asks what is to differ when a run is run once more. */
+/** The dialog for choosing what to change when a run is repeated. */
 const again = useAgainStore();
 const runs = useRunsStore();
 const draft = computed(() => again.draft);
 const first = computed(() => runs.byId.get(draft.value?.runId ?? ''));
-/** A random schedule has options of its own. */
+/** A run from a random schedule has its own options instead of a profile. */
 const hasProfile = computed(() => first.value?.profile !== 'simulation');
 const profileTitle = computed(
   () => runs.profiles.find(({ name }) => name === first.value?.profile)?.title ?? first.value?.profile,

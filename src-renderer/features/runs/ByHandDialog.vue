@@ -10,7 +10,10 @@ import { sentenceOf } from '../../wording/figures.ts';
 import DoneByHand from './DoneByHand.vue';
 import { useLibraryStore } from './library-store.ts';
 
-/** What somebody did to the run, step by step, and the same as a scenario that does it again. */
+/**
+ * Lists the commands that were applied to the run, and shows them as a scenario that can be saved or run
+ * again.
+ */
 const view = useViewStore();
 const run = useRunStore();
 const library = useLibraryStore();

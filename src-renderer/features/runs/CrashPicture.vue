@@ -1,14 +1,17 @@
 <script setup lang="ts">
 import { runCommand } from '../../commands/registry.ts';
 
-/** The sample in small, as the Timeline draws it: a lane each node, a hue each term. The button beside it does the same for the keyboard. */
+/**
+ * A miniature Timeline of the sample run, with one lane per node and one colour per term. Clicking it opens
+ * the sample; keyboard users have the button next to it.
+ */
 const KILLED = 190;
 const ELECTED = 330;
 const RESTARTED = 450;
 const END = 576;
 const LANE = 26;
 
-/** Centre of a lane. */
+/** Returns the vertical centre of a lane. */
 const middle = (lane: number): number => lane * LANE + LANE / 2;
 const followers = [0, 1, 2, 4].map((lane) => ({ lane, from: 0, to: ELECTED, term: 1 }));
 const later = [

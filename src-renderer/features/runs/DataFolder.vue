@@ -4,10 +4,10 @@ import { useClipboard } from '@vueuse/core';
 import { computed } from 'vue';
 import { useConnectionStore } from '../../stores/bridge.ts';
 
-/** Where everything is kept that was recorded here, for those who look for it in their own file manager. */
+/** Shows the path of the data folder, so that users can find their traces in a file manager. */
 const connection = useConnectionStore();
 const folder = computed(() => connection.capabilities?.dataFolder);
-/** A browser keeps the settings itself. */
+/** In a browser, the settings are stored by the browser instead. */
 const what = computed(() =>
   connection.capabilities?.host === 'desktop' ? 'Traces, settings and logs' : 'Traces and logs',
 );

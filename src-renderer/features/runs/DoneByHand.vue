@@ -6,7 +6,7 @@ import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 
-/** Everything that somebody asked of this run from a window, in order; what was refused is struck through and says why. */
+/** Lists the operator commands of the run in order. Rejected commands are struck through, with the reason. */
 const run = useRunStore();
 const cursor = useCursorStore();
 const selection = useSelectionStore();
@@ -20,7 +20,7 @@ const { answer, error } = useAsked(
     limit: COMMANDS_MAX,
     filter: { kinds: ['operator'] },
   }),
-  // A live run has a new one when something notable happened.
+  // In a live run, reload after each notable event, which may be a new command.
   () => run.snapshot?.notable.at(-1)?.id,
 );
 const rows = computed(() =>

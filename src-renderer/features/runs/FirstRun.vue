@@ -5,11 +5,11 @@ import CrashPicture from './CrashPicture.vue';
 import { useLibraryStore } from './library-store.ts';
 import OpenTrace from './OpenTrace.vue';
 
-/** In place of an empty table: what this is, what there is to see already, and where to go from there. */
+/** The welcome screen that replaces the empty run list. It introduces the lab and offers the first steps. */
 const library = useLibraryStore();
 const buttons = useTemplateRef('buttons');
 
-// One key is enough then, unless somebody is typing elsewhere already.
+// Focus the first button so that Enter opens the sample, unless something else already has the focus.
 onMounted(() => {
   if (document.activeElement === document.body) buttons.value?.querySelector('button')?.focus();
 });

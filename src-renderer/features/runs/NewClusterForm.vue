@@ -22,7 +22,7 @@ const limits = computed(
   () => connection.capabilities?.limits ?? { nodesMin: 1, nodesMax: 9, clientsMax: 64 },
 );
 const chosen = computed(() => runs.profiles.find((candidate) => candidate.name === profile.value));
-/** The timers of the profile, until somebody changes them. */
+/** The timers in the form. They start with the values of the selected profile. */
 const timers = ref<TimerFigures>(timersOf({}));
 const problem = computed(() => {
   const { nodesMin, nodesMax, clientsMax } = limits.value;

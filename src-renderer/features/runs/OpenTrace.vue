@@ -6,11 +6,13 @@ import { useConnectionStore } from '../../stores/bridge.ts';
 import { useRunsStore } from '../../stores/runs.ts';
 import { useLibraryStore } from './library-store.ts';
 
-/** The host's dialog where it has one, else the page's own file field. */
+/**
+ * The button that opens a trace. It uses the host's file dialog if there is one, and a file input otherwise.
+ */
 const connection = useConnectionStore();
 const library = useLibraryStore();
 const runs = useRunsStore();
-/** How far the copying is of what is being opened. */
+/** The progress of copying the file that is being opened. */
 const copying = computed(() => {
   const [first] = runs.incoming;
   if (!first || first.ofBytes === 0) return null;

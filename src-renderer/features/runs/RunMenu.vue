@@ -11,13 +11,16 @@ import type { RunSummary } from '../../../src-main/api/index.ts';
 import { useExchangeStore } from '../exchange/exchange-store.ts';
 import { useAgainStore } from './again-store.ts';
 
-/** A menu of what can be done with a run as a whole. Its slot holds further items. */
+/** The menu of actions for a run. Its slots add more items. */
 const props = defineProps<{
   summary: RunSummary;
   align: 'start' | 'end';
-  /** The text of its button. */
+  /** The accessible name of the menu button. */
   label: string;
-  /** Its name is being edited, and keeps the focus. */
+  /**
+   * True while the run is being renamed, so that closing the menu does not take the focus from the name
+   * field.
+   */
   renaming: boolean;
 }>();
 const emit = defineEmits<{ rename: [] }>();

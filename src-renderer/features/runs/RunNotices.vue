@@ -5,7 +5,10 @@ import { useViewStore } from '../../stores/view.ts';
 import { useAgainStore } from './again-store.ts';
 import { useNoticesStore } from './notices-store.ts';
 
-/** Lines below the run bar: what a new run had to leave out, and that one has ended that was to be compared. */
+/**
+ * The notices below the run bar: what a new run had to omit, and an offer to compare a repeated run that has
+ * ended.
+ */
 const notices = useNoticesStore();
 const again = useAgainStore();
 const runs = useRunsStore();

@@ -17,7 +17,7 @@ import { useLibraryStore } from './library-store.ts';
 import { namesakes } from './namesakes.ts';
 import RunMenu from './RunMenu.vue';
 
-/** The text in the search field; every word must be in a run's name, protocol, profile or status. */
+/** The search text. Every word must appear in a run's name, protocol, profile or status. */
 const props = defineProps<{ wanted: string }>();
 const runs = useRunsStore();
 const run = useRunStore();
@@ -32,7 +32,9 @@ const found = computed(() => {
     return words.every((word) => text.includes(word));
   });
 });
-/** The list is told of a live run only when something about it changes; the open one is known better. */
+/**
+ * The list's summary of a live run is updated only occasionally, so use the live snapshot for the open run.
+ */
 const rows = computed(() => {
   const live = displayed.snapshot;
   return found.value.map((summary) =>
@@ -51,7 +53,7 @@ const numbers = computed(() => namesakes(runs.runs));
 const deleting = ref<RunSummary | null>(null);
 const renaming = ref<string | null>(null);
 const draft = ref('');
-/** Room for the columns that matter less. */
+/** The window width decides which of the less important columns are shown. */
 const room = useWindowRoom();
 const narrow = computed(() => room.value < 1000);
 const medium = computed(() => room.value >= 1100);
@@ -83,7 +85,7 @@ function save(summary: RunSummary): void {
   if (title && title !== summary.title) void library.rename(summary.runId, title);
 }
 
-/** The whole row opens, except where it holds something with a use of its own. */
+/** A click anywhere in the row opens the run, except on a button or an input. */
 function onRowClick(event: MouseEvent, summary: RunSummary): void {
   if (event.target instanceof Element && event.target.closest('button,input')) return;
   void library.open(summary.runId);

@@ -4,7 +4,7 @@ import CommandButton from '../../components/CommandButton.vue';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useSampleStore } from './sample-store.ts';
 
-/** While the sample is watched: what happens at the cursor, and what to do next. */
+/** The caption bar of the sample run. It explains what is happening at the cursor and what to do next. */
 const sample = useSampleStore();
 const cursor = useCursorStore();
 </script>

@@ -17,7 +17,10 @@ const ORDER = [
   'Planted bugs',
 ];
 
-/** Shipped scenarios, and files of one's own: what happens in them is written down, and so is what is expected. */
+/**
+ * Lists the bundled scenarios and lets the user run their own scenario file. A scenario defines its steps and
+ * the expected outcome.
+ */
 const runs = useRunsStore();
 const library = useLibraryStore();
 const connection = useConnectionStore();

@@ -3,7 +3,7 @@ import { useConnectionStore } from '../../stores/bridge.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useAgainStore } from './again-store.ts';
 
-/** The open run once more, with something else. */
+/** Returns the command that repeats the open run with different settings. */
 export function againCommands(): CommandDefinition[] {
   const run = useRunStore();
   const again = useAgainStore();

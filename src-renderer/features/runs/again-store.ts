@@ -14,27 +14,27 @@ import { useCompareStore } from '../compare/compare-store.ts';
 import { usePlaceStore } from '../places/place-store.ts';
 import { useNoticesStore } from './notices-store.ts';
 
-/** The dialog's fields; an empty one means: as it was. */
+/** The fields of the "Run again" dialog. An empty field keeps the value of the original run. */
 export interface AgainDraft {
   readonly runId: RunId;
   readonly title: string;
-  /** Its cluster runs, and is stopped first. */
+  /** True if the original run is still live, in which case it is stopped first. */
   readonly live: boolean;
   protocol: ProtocolId;
   profile: string;
   seed: number | '';
 }
 
-/** Two runs that are to be compared once the second one has ended. */
+/** Two runs to compare once the second one has ended. */
 interface Pair {
   readonly first: RunId;
   readonly second: RunId;
 }
 
-/** A window that still shows the newest moment is where the run left it. */
+/** The user counts as still watching a run if the cursor is within this distance of its end. */
 const NEWEST_NS = 1e9;
 
-/** Running a run once more with something else, and laying both over each other then. */
+/** Repeats a run with another protocol, profile or seed, and then compares the two runs. */
 export const useAgainStore = defineStore('again', () => {
   const bridge = useBridge();
   const runs = useRunsStore();
@@ -47,23 +47,27 @@ export const useAgainStore = defineStore('again', () => {
   const announcer = useAnnouncer();
   const notices = useNoticesStore();
   const draft = ref<AgainDraft | null>(null);
-  /** The run that would begin; null until the lab has said, and where it cannot be. */
+  /** The lab's plan for the new run. Null while it is loading, or if the run cannot be repeated. */
   const plan = shallowRef<AgainPlan | null>(null);
-  /** Why it cannot be, or did not begin. */
+  /** Why the run cannot be repeated, or why it failed to start. */
   const problem = ref<string | null>(null);
   /** The draft whose run is being started or simulated. */
   const starting = shallowRef<AgainDraft | null>(null);
   const busy = computed(() => draft.value !== null && starting.value === draft.value);
   const awaited = shallowRef<Pair | null>(null);
-  /** The second run has ended while somebody looked at something else. */
+  /**
+   * Set if the second run ended while the user was looking elsewhere, so that the comparison is offered
+   * instead of opened.
+   */
   const offered = shallowRef<Pair | null>(null);
   let asking = 0;
 
-  /** By another protocol, unless somebody chooses otherwise. */
+  /** Opens the dialog for a run, with a different protocol preselected. */
   function begin(runId: RunId): void {
     const summary = runs.byId.get(runId);
     if (!summary) return;
-    // A window opened by an address has not shown Home, which asks for the profiles. Without them the run keeps its own.
+    // Home normally loads the profiles, but a window opened from a link skips Home. If loading fails, the run
+    // keeps its own profile.
     if (runs.profiles.length === 0) runs.loadChoices().catch(() => undefined);
     draft.value = {
       runId,
@@ -98,7 +102,7 @@ export const useAgainStore = defineStore('again', () => {
   async function start(): Promise<void> {
     const [started, wanted] = [draft.value, asked.value];
     if (!started || !wanted || !plan.value || busy.value) return;
-    /** Otherwise its dialog was closed meanwhile, and may stand open for another run. */
+    /** The dialog may be closed while the run starts, or even reopened for another run. */
     const isOpen = (): boolean => draft.value === started;
     starting.value = started;
     problem.value = null;
@@ -153,7 +157,7 @@ export const useAgainStore = defineStore('again', () => {
     },
   );
 
-  /** Ends its simulation, too. */
+  /** Closes the dialog and cancels its simulation, if one is running. */
   function close(): void {
     if (busy.value && draft.value)
       bridge.call('cancelAgain', { runId: draft.value.runId }).catch(() => undefined);

@@ -16,13 +16,13 @@ import { useExperimentsStore } from '../experiments/experiments-store.ts';
 import { usePlaceStore } from '../places/place-store.ts';
 import { useNoticesStore } from './notices-store.ts';
 
-/** By its name, what is no log of a server. */
+/** File extensions that identify a file as something other than a server log. */
 const NO_LOG = /\.(?:qlab|ya?ml|json|ndjson|edn)$/i;
 
-/** What is under way, so that its button can say so. */
+/** The operation in progress, so that its button can show a busy state. */
 export type LibraryTask = 'start' | 'scenario' | 'open' | 'file' | 'sample' | 'delete' | 'rename';
 
-/** Starting, opening, renaming and deleting runs, with the error of the last attempt. */
+/** Actions that start, open, rename and delete runs, and the error of the last attempt. */
 export const useLibraryStore = defineStore('library', () => {
   const bridge = useBridge();
   const runs = useRunsStore();
@@ -36,7 +36,10 @@ export const useLibraryStore = defineStore('library', () => {
   const notices = useNoticesStore();
   const busy = ref<LibraryTask | null>(null);
   const error = ref<{ task: LibraryTask; text: string } | null>(null);
-  /** The views chosen when the last attempt began: whoever has chosen another one since stays there. */
+  /**
+   * The value of `view.choices` when the last attempt started. If the user has switched views since, the
+   * result does not navigate away.
+   */
   let choices = 0;
 
   async function attempt<T>(task: LibraryTask, work: () => Promise<T>): Promise<T | undefined> {
@@ -55,7 +58,7 @@ export const useLibraryStore = defineStore('library', () => {
     }
   }
 
-  /** Live runs and saved traces alike; refused traces stay on Home, where they say why. */
+  /** Opens a live or saved run. A rejected trace is not opened; its row on Home shows the reason. */
   async function open(runId: RunId): Promise<void> {
     if (runs.byId.get(runId)?.status === 'refused') return;
     await run.open(runId);
@@ -83,7 +86,10 @@ export const useLibraryStore = defineStore('library', () => {
     );
   }
 
-  /** One of one's own; `file` is what errors call it. @returns whether it runs */
+  /**
+   * Starts a scenario from the user's own file. `file` is the name used in error messages.
+   * @returns True if the scenario started.
+   */
   async function startOwnScenario(file: string, text: string, stopAtFinding = false): Promise<boolean> {
     const answer = await attempt('scenario', () =>
       bridge.call('startOwnScenario', { file, text, stopAtFinding, ...settings.recording }),
@@ -92,12 +98,15 @@ export const useLibraryStore = defineStore('library', () => {
     return answer !== undefined;
   }
 
-  /** The host's dialog. */
+  /** Opens a trace through the host's file dialog. */
   async function openDialog(): Promise<void> {
     await openStarted(await attempt('open', () => bridge.call('openTraceDialog', {})));
   }
 
-  /** Files that were dropped or chosen: those that may be logs of servers together, all others one after the other. */
+  /**
+   * Opens dropped or selected files. Files that may be server logs are imported together as one run, and the
+   * others are opened one by one.
+   */
   async function openFiles(files: readonly WindowFile[]): Promise<void> {
     const [log, ...logs] = files.filter(({ name }) => !NO_LOG.test(name));
     const areTogether = log !== undefined && logs.length > 0;
@@ -105,15 +114,18 @@ export const useLibraryStore = defineStore('library', () => {
     if (areTogether) await openStarted(await attempt('file', () => bridge.openFile(log, ...logs)));
   }
 
-  /** A trace, something to make a trace of, a scenario, an experiment, a pack of exercises, or somebody's results. */
+  /**
+   * Opens a file according to its content: a trace, a file to import, a scenario, an experiment, an exercise
+   * pack or exercise results.
+   */
   async function openFile(file: WindowFile, stopAtFinding = false): Promise<void> {
     const isYaml = /\.ya?ml$/i.test(file.name);
     if (isYaml || /\.json$/i.test(file.name)) {
-      // Of a longer one the host says what is wrong with it.
+      // Do not read an oversized file here. The host reports the error for it.
       const read =
         file.size > WORKSHOP_CHARS_MAX ? '' : await readTextFile(file).catch((cause: Error) => cause);
       if (read instanceof Error) {
-        // Where its error stands, if there is one.
+        // Errors are displayed on Home.
         view.show('home');
         await attempt('scenario', () => Promise.reject(read));
         return;
@@ -139,7 +151,10 @@ export const useLibraryStore = defineStore('library', () => {
     await openStarted(await attempt('file', () => bridge.openFile(file)));
   }
 
-  /** The recording that comes with the lab, in the Timeline, at the first bookmark that shows a stretch of it. @returns its run, unless it failed */
+  /**
+   * Opens the bundled sample in the Timeline, at the first bookmark that has a saved range.
+   * @returns The id of the run, or undefined if it could not be opened.
+   */
   async function openSample(): Promise<RunId | undefined> {
     const found = await attempt('sample', async () => {
       const { runId } = await bridge.call('openSample', {});

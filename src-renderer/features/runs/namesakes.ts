@@ -1,6 +1,9 @@
 import type { RunId, RunSummary } from '../../../src-main/api/index.ts';
 
-/** The number of each run that has the name of an earlier one: 2 for the second, by when they were started. */
+/**
+ * Numbers the runs that share a title with an earlier run, in order of start time. The second run with a
+ * title gets 2.
+ */
 export function namesakes(runs: readonly RunSummary[]): ReadonlyMap<RunId, number> {
   const counts = new Map<string, number>();
   const numbers = new Map<RunId, number>();

@@ -4,7 +4,7 @@ import type { RunId } from '../../../src-main/api/index.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useRunStore } from '../../stores/run.ts';
 
-/** Notices of a run that has just begun, until they have been read. */
+/** The notice about a newly started run, kept until the user dismisses it. */
 export const useNoticesStore = defineStore('run-notices', () => {
   const run = useRunStore();
   const announcer = useAnnouncer();

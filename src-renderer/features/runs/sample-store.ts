@@ -7,8 +7,8 @@ import { useBookmarksStore } from '../bookmarks/bookmarks-store.ts';
 import { useLibraryStore } from './library-store.ts';
 
 /**
- * The recorded leader crash that comes with the lab. Its bookmarks are captions: while it is watched the window says the one that the
- * cursor has come to.
+ * The bundled sample recording of a leader crash. While it is open, its bookmarks serve as captions, and the
+ * window shows the latest one before the cursor.
  */
 export const useSampleStore = defineStore('sample', () => {
   const library = useLibraryStore();
@@ -17,7 +17,7 @@ export const useSampleStore = defineStore('sample', () => {
   const bookmarks = useBookmarksStore();
   const watched = ref<RunId | null>(null);
 
-  /** null: the sample is not being watched, or somebody took its bookmarks out. */
+  /** The current caption. Null if the sample is not open or its bookmarks have been removed. */
   const caption = computed(() =>
     run.runId !== null && run.runId === watched.value
       ? (bookmarks.bookmarks.findLast(({ atNs }) => atNs <= cursor.atNs) ?? null)

@@ -1,4 +1,7 @@
-/** Everything that can be found by its name: commands, runs, scenarios, nodes, findings, settings and pages of Help. */
+/**
+ * The items that the command palette can find: commands, runs, scenarios, nodes, findings, settings and Help
+ * pages.
+ */
 import type { ComputedRef } from 'vue';
 import { computed } from 'vue';
 import { rankMatches } from '../../commands/match.ts';
@@ -19,10 +22,10 @@ export interface FoundThing {
   readonly id: string;
   readonly title: string;
   readonly kind: string;
-  /** Says more than the title, in small. */
+  /** Secondary text, shown in a smaller font. */
   readonly more?: string;
   readonly keys?: readonly string[];
-  /** Why it cannot be done now. */
+  /** Why the item is currently unavailable. */
   readonly notNow?: string;
   choose(): unknown;
 }
@@ -31,7 +34,7 @@ const ROWS_MAX = 60;
 const HELP_MAX = 8;
 const SETTINGS = ['Theme: dark or light', 'Density: projector', 'Motion: reduced', 'Largest recording'];
 
-/** In the order of how well it fits; what cannot be done now comes last. */
+/** Returns the items that match the query, best match first. Unavailable items come last. */
 export function useFoundThings(typed: () => string): ComputedRef<FoundThing[]> {
   const help = useHelpStore();
   const view = useViewStore();
@@ -39,7 +42,7 @@ export function useFoundThings(typed: () => string): ComputedRef<FoundThing[]> {
   return computed(() => {
     const wanted = typed();
     const commands = commandsNow();
-    // Nothing typed: what can be done here, as ever.
+    // With an empty query, list only the commands.
     const things = wanted.trim() === '' ? commands : [...commands, ...named.value];
     const fitting = rankMatches(wanted, things, ({ title, kind }) => `${title} ${kind}`);
     const pages = help

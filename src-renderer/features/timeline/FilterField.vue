@@ -7,9 +7,9 @@ import type { Completion } from '../../stores/filter-line.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useTimelineFilterStore } from '../../stores/timeline-filter.ts';
 
-/** One line that says which messages and events are shown, with what may be typed offered below it. */
+/** The filter input of the Timeline, with completions. It selects which messages and events are shown. */
 defineProps<{
-  /** How many of how many pass, in words; null while nothing is filtered. */
+  /** The match count as text, or null if no filter is active. */
   shown: string | null;
 }>();
 
@@ -24,7 +24,7 @@ const errorId = useId();
 
 const offered = computed(() => (open.value ? completionsAt(store.line, caret.value, store.known) : []));
 
-/** Not while a word is still being typed that may become one of those offered. */
+/** The filter error. It is hidden while completions are offered, because the word may be unfinished. */
 const complaint = computed(() => (offered.value.length === 0 ? store.error : null));
 
 function readCaret(): void {
@@ -58,7 +58,7 @@ function onKeydown(event: KeyboardEvent): void {
   else if (event.key === 'Enter') {
     store.apply();
     open.value = false;
-    // The keys belong to the Timeline again.
+    // Remove the focus, so that the Timeline's shortcuts work again.
     if (store.error === null) input.value?.blur();
   } else if (event.key === 'Escape') {
     if (open.value && offered.value.length > 0) open.value = false;

@@ -5,10 +5,10 @@ import { computed } from 'vue';
 import { useDrawingScale } from '../../components/surface.ts';
 import type { TimelineLayout } from './picture/layout.ts';
 
-/** Where a low window hides rows of the drawing: which ones, and the way to them. */
+/** When the window is too short for all rows of the Timeline, names the hidden rows and scrolls to them. */
 const props = defineProps<{ frame: HTMLElement | null; layout: TimelineLayout; heightPx: number }>();
 
-/** A row that is cut by less than this can be read. */
+/** A row that is clipped by less than this is still readable. */
 const CUT_PX = 8;
 
 const scale = useDrawingScale();

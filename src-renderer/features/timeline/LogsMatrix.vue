@@ -22,8 +22,9 @@ import SlotLegend from './SlotLegend.vue';
 import SlotsTable from './SlotsTable.vue';
 
 /**
- * The logs of all nodes at the cursor: a row a node, a column an index, hue is term; committed entries are solid. Of Paxos these are slots: hue is
- * whose ballot it is, and a slot may be empty before others that are not.
+ * A grid of all nodes' logs at the cursor, with one row per node and one column per index. Colour shows the
+ * term, and committed entries are solid. For Paxos, the columns are slots, colour shows the ballot's
+ * proposer, and a log may have holes.
  */
 const run = useRunStore();
 const cursor = useCursorStore();
@@ -33,10 +34,10 @@ const following = useFollowingStore();
 const timeline = useTimelineStore();
 const palette = computed(() => makePalette(appearance.tokens, run.words));
 
-/** With the gap beside it. */
+/** The minimum cell width, including the gap next to it. */
 const CELL_PX = 36;
 const DIGIT_PX = 7.5;
-/** The longest of all numbers that may stand in a cell. */
+/** The cell width that fits the longest term or ballot number. */
 const cellPx = computed(() => {
   const digits = Math.max(0, ...clusterState.nodes.map(({ term }) => run.words.number(term).length));
   return Math.max(CELL_PX, Math.ceil(digits * DIGIT_PX) + 6);
@@ -49,7 +50,7 @@ const count = computed(() =>
 const { answer, error, indexes, lastIndex, atEnds, reveal, turn, toEnds } = useLogsAtCursor(count);
 onWantedEntry(reveal);
 const rows = computed(() => (answer.value ? matrixRows(answer.value, indexes.value, run.words) : []));
-/** Slots of Paxos, which may be held, chosen and known one by one. */
+/** True for Paxos, where each slot is accepted, chosen and learned independently. */
 const isSlots = computed(() => hasBallots(run.protocol));
 const values = computed(() => {
   const given = answer.value;
@@ -69,13 +70,13 @@ function textOf({ ballot, removed }: MatrixCell): string {
   return ballot === 0 ? '?' : run.words.number(ballot);
 }
 
-/** What stood there before another took its place, where there is room for both. */
+/** Returns the term of the entry that this cell's entry replaced, if both numbers fit. */
 function replacedIn(cell: MatrixCell): string {
   const before = cell.term !== null && cell.removed ? run.words.number(cell.removed.term) : '';
   return before.length + textOf(cell).length > 3 ? '' : before;
 }
 
-/** Follows what stands there through the cluster. */
+/** Follows the cell's entry through the cluster. */
 function follow(cell: MatrixCell): void {
   const term = entryAt(cell);
   if (term !== null) void following.follow({ kind: 'entry', index: cell.index, term });
@@ -85,7 +86,7 @@ function isFollowed(cell: MatrixCell): boolean {
   return term !== null && following.isFollowed({ kind: 'entry', index: cell.index, term });
 }
 
-/** The one cell that Tab reaches; arrow keys lead from it to the others. */
+/** The only cell in the tab order. The arrow keys move to the others. */
 const focused = ref('');
 const stop = computed(() => {
   const cells = rows.value.flatMap(({ node, cells: ofNode }) =>
@@ -250,7 +251,7 @@ onUnmounted(dispose);
             >
               <template v-if="value">
                 <span class="sr-only">{{ value.whole }}</span>
-                <!-- The end tells more than the beginning: clients count. -->
+                <!-- Truncate at the start, because workload values differ in their trailing counter. -->
                 <span class="block truncate [direction:rtl]" aria-hidden="true"
                   ><bdi>{{ value.short }}</bdi></span
                 >

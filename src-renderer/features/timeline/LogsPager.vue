@@ -2,9 +2,9 @@
 import { ChevronLeft, ChevronRight, ChevronsRight } from '@lucide/vue';
 import { useRunStore } from '../../stores/run.ts';
 
-/** Which part of the logs is shown. */
+/** The buttons that page through the log matrix. */
 defineProps<{
-  /** The ends of the logs are followed. */
+  /** True if the matrix is following the ends of the logs. */
   atEnds: boolean;
 }>();
 const emit = defineEmits<{ turn: [pages: number]; ends: [] }>();

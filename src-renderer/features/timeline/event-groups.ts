@@ -1,4 +1,4 @@
-/** Kinds of events as people ask for them. */
+/** The groups of event kinds that the Timeline table can filter by. */
 import type { EventKind } from '../../../src-main/api/index.ts';
 
 export const EVENT_GROUPS: readonly { readonly name: string; readonly kinds: readonly EventKind[] }[] = [

@@ -1,12 +1,12 @@
-/** What each frame drew and how long that took, for whoever drives the window to measure it. */
+/** What one Timeline frame drew and how long it took, for benchmarks and tests that drive the window. */
 export interface DrawnFrame {
-  /** `performance.now()` when the painting began. */
+  /** The value of `performance.now()` when painting started. */
   readonly atMs: number;
-  /** How long the painting's script took. */
+  /** The time spent in the painting code. */
   readonly drawMs: number;
   readonly lanes: number;
   readonly primitives: number;
-  /** What it showed, and whether that was loaded for this view at this zoom. */
+  /** The time range of the frame. `isRight` is true if its data was loaded for this range and zoom level. */
   readonly fromNs: number;
   readonly toNs: number;
   readonly isRight: boolean;
@@ -14,17 +14,17 @@ export interface DrawnFrame {
 
 declare global {
   interface Window {
-    /** A driver puts an array here and takes it away; without one nothing is kept. */
+    /** A test driver sets this to an array to collect frames. Nothing is recorded while it is undefined. */
     timelineFrames?: DrawnFrame[];
   }
 }
 
-/** Whether anybody wants to know. */
+/** Returns true if a test driver is collecting frames. */
 export function isWatched(): boolean {
   return window.timelineFrames !== undefined;
 }
 
-/** Set on the page's own clock at each painting, where a recording of the browser shows it too. */
+/** The name of the performance mark that is set after each paint, which also appears in browser profiles. */
 export const DRAWN = 'timeline drawn';
 
 export function logFrame(frame: DrawnFrame): void {

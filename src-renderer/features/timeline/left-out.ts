@@ -12,7 +12,7 @@ function crowdedWords(of: Crowded, { values, contest }: Words): string {
   return of === 'elections' ? `${contest}s' messages` : `messages with ${values}`;
 }
 
-/** The drawing of messages in words, for screen readers. */
+/** Describes how the messages are drawn, for screen readers. */
 export function mannerOf(
   { messages, crowded }: Pick<TimelineData, 'messages' | 'crowded'>,
   { values, contest }: Words,
@@ -22,7 +22,7 @@ export function mannerOf(
   return `${messages.length} messages one by one${dense === '' ? '' : `, ${dense} as density`}`;
 }
 
-/** Which messages of the view are not drawn as arrows, in words; null: each is. */
+/** Describes which messages in the view are not drawn as arrows. Returns null if all of them are. */
 export function leftOut(
   { crowded, passing, loaded }: Pick<TimelineData, 'crowded' | 'passing' | 'loaded'>,
   view: Viewport,

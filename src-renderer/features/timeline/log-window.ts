@@ -1,11 +1,12 @@
-/** Which indexes of the logs are shown. Pure. */
+/** Chooses the range of log indexes that the log matrix shows. */
 import { RAFT_WORDS } from '../../../src-main/api/index.ts';
 import type { LogIndex, LogWindow, ProtocolWords } from '../../../src-main/api/index.ts';
 import { count } from '../../wording/figures.ts';
 
 /**
- * The first index of a window of `count` that shows the logs' ends with some room behind them. It moves in steps of a quarter, so that
- * the cells keep still while entries are appended.
+ * Returns the first index of a range of `count` columns that shows the ends of the logs, with some room after
+ * them. The range moves a quarter of its width at a time, so that the cells stay still while entries are
+ * appended.
  */
 export function firstShown(lastIndex: LogIndex, count: number): LogIndex {
   const step = Math.max(1, Math.floor(count / 4));
@@ -14,28 +15,31 @@ export function firstShown(lastIndex: LogIndex, count: number): LogIndex {
   return Math.max(1, Math.ceil((wanted - 1) / step) * step + 1);
 }
 
-/** The same as long as an entry is in sight there; else one that has it among the first. */
+/**
+ * Like `firstShown` if `index` is visible in that range. Otherwise returns a range that has `index` near its
+ * start.
+ */
 export function firstAround(index: LogIndex | null, lastIndex: LogIndex, count: number): LogIndex {
   const first = firstShown(lastIndex, count);
   if (index === null || (index >= first && index < first + count)) return first;
   return Math.max(1, index - Math.floor(count / 4));
 }
 
-/** A page earlier or later, within the log. */
+/** Returns the first index after moving by `pages` pages, clamped to the log. */
 export function pageFrom(first: LogIndex, count: number, pages: number, lastIndex: LogIndex): LogIndex {
   const move = Math.max(1, count - 2) * pages;
   return Math.min(Math.max(1, first + move), Math.max(1, lastIndex));
 }
 
-/** A log's entries that a snapshot holds, as far as they are shown: one block instead of cells. */
+/** The visible entries of a log that have been compacted into a snapshot. They are drawn as one block. */
 export interface SnapshotBlock {
-  /** How many of the columns it takes, from the first. */
+  /** The number of columns that the block spans, starting from the first. */
   readonly columns: number;
   readonly text: string;
   readonly title: string;
 }
 
-/** Undefined where all entries shown are in the log itself. */
+/** Returns the snapshot block of a node, or undefined if none of the visible entries has been compacted. */
 export function snapshotBlock(
   { node, compacted, snapshot }: Pick<LogWindow['nodes'][number], 'node' | 'compacted' | 'snapshot'>,
   indexes: readonly LogIndex[],

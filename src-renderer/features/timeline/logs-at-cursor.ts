@@ -7,32 +7,32 @@ import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { firstAround, firstShown, pageFrom } from './log-window.ts';
 
-/** Live or playing, logs change too fast to be read more often than this. */
+/** The minimum time between reloads in a live run or during playback. Faster changes would be unreadable. */
 const RUNNING_MS = 400;
 
 export interface LogsAtCursor {
   readonly answer: ShallowRef<LogWindow | null>;
   readonly error: Ref<string | null>;
-  /** The positions that are shown, whether anything stands there or not. */
+  /** The visible log indexes, whether or not they hold an entry. */
   readonly indexes: ComputedRef<readonly LogIndex[]>;
   readonly lastIndex: ComputedRef<LogIndex>;
-  /** The ends of the logs are shown. */
+  /** True if the ends of the logs are visible. */
   readonly atEnds: ComputedRef<boolean>;
-  /** Has the entry in sight; null: no entry is wanted any more. */
+  /** Scrolls an entry into view. Null stops tracking the entry. */
   reveal(index: LogIndex | null): void;
-  /** So many pages later, or earlier. */
+  /** Moves forward by `pages` pages, or backward if it is negative. */
   turn(pages: number): void;
   toEnds(): void;
 }
 
-/** The logs of all nodes at the cursor, `count` positions of them. */
+/** Loads `count` positions of every node's log, as of the cursor. */
 export function useLogsAtCursor(count: ComputedRef<number>): LogsAtCursor {
   const run = useRunStore();
   const cursor = useCursorStore();
   const clusterState = useClusterState();
   const lastIndex = computed(() => Math.max(0, ...clusterState.nodes.map((node) => node.lastIndex)));
   const pinned = ref<LogIndex | null>(null);
-  /** The entry that is to be in sight, while nobody has turned elsewhere. */
+  /** The entry to keep in view until the user pages away. */
   const wanted = ref<LogIndex | null>(null);
   const first = computed(() => pinned.value ?? firstAround(wanted.value, lastIndex.value, count.value));
   const { answer, error } = useAskedAtCursor(
