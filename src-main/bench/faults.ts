@@ -95,9 +95,9 @@ export async function benchFaults(folder: string, tell: (line: string) => void):
   const loss = await measureLoss(folder);
   tell(`loss: ${(loss.share * 100).toFixed(2)} %`);
   const oneWay = await measureOneWay(folder);
-  tell(`one-way partition: ${oneWay.along.delivered} along, ${oneWay.back.delivered} back`);
+  tell(`one-way partition: ${oneWay.along.delivered} delivered forward, ${oneWay.back.delivered} in reverse`);
   const rate = await measureRate(folder);
-  tell(`rate: ${Math.round(rate.measuredBytesPerSecond)} bytes a second`);
+  tell(`rate: ${Math.round(rate.measuredBytesPerSecond)} bytes per second`);
   return { delay, loss, oneWay, rate };
 }
 
@@ -212,19 +212,19 @@ async function underFault(folder: string, trial: Trial): Promise<Outcome> {
     cluster.watch(SNAPSHOTS_PER_SECOND);
     const leader = await live.until(leaderOf, WAIT_MS_MAX);
     const follower = nodes().find((node) => node !== leader);
-    if (leader === undefined || follower === undefined) throw new Error('nobody was elected');
+    if (leader === undefined || follower === undefined) throw new Error('No leader was elected');
     const { clients, perSecond, valueBytes = VALUE_BYTES } = trial;
     cluster.setWorkload({ clients, perSecond, keys: KEYS, valueBytes, readRatio: 0 });
     const fault = await cluster.inject(trial.fault(leader, follower));
     const enough = sent + trial.messages;
     const untilNs = cluster.nowNs + (trial.nsMin ?? 0);
     if (!(await live.until(({ atNs }) => (sent >= enough && atNs >= untilNs) || undefined, WAIT_MS_MAX)))
-      throw new Error(`there were no ${trial.messages} messages within ${WAIT_MS_MAX / 1000} s`);
+      throw new Error(`Fewer than ${trial.messages} messages were sent within ${WAIT_MS_MAX / 1000} s`);
     await cluster.endFault(fault);
-    await cluster.stop('the measuring is over');
+    await cluster.stop('the measurement finished');
     return { fault, leader, follower, ...whatCameOf(traceFile, fault) };
   } finally {
-    await cluster.stop('the measuring has failed').catch(() => undefined);
+    await cluster.stop('the measurement failed').catch(() => undefined);
     rmSync(here, { recursive: true, force: true });
   }
 }

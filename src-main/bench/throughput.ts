@@ -148,7 +148,7 @@ async function measureLevel(
     try {
       measured = await load(cluster, live, clients, plan, signal);
     } finally {
-      closed = await cluster.stop('the measuring was over');
+      closed = await cluster.stop('the measurement finished');
     }
     if (recordingError !== undefined) throw new Error(recordingError);
     const { acknowledged, failed, ms, p50Ms, p99Ms } = measured;
@@ -192,7 +192,9 @@ async function firstAcknowledged(cluster: RunningCluster, signal: AbortSignal | 
     signal?.throwIfAborted();
     if (performance.now() > giveUpMs) {
       const nodes = cluster.nodes.length;
-      throw new Error(`A cluster of ${nodes} acknowledged nothing within ${FIRST_MS_MAX / 1000} s.`);
+      throw new Error(
+        `A cluster of ${nodes} nodes acknowledged no operation within ${FIRST_MS_MAX / 1000} s.`,
+      );
     }
   }
 }
@@ -210,7 +212,9 @@ async function caughtUp(
   cluster.watch(0);
   signal?.throwIfAborted();
   if (done !== true)
-    throw new Error(`The recorder did not catch up within ${CATCH_UP_MS_MAX / 1000} s of the load's end.`);
+    throw new Error(
+      `The recorder did not catch up within ${CATCH_UP_MS_MAX / 1000} s after the load stopped.`,
+    );
 }
 
 async function pause(ms: number, signal: AbortSignal | undefined): Promise<void> {

@@ -70,15 +70,15 @@ export async function benchTrace(plan: TraceBenchPlan, tell: (text: string) => v
   mkdirSync(spoolFolder);
   tell(`Simulating a run of ${plan.events} events.`);
   writeSpools(plan, spoolFolder);
-  tell('Recording it.');
+  tell('Recording the trace.');
   const recorded = await record(plan, spoolFolder);
   rmSync(spoolFolder, { recursive: true });
-  tell('Asking it.');
+  tell('Querying the trace.');
   const reaper = new Reaper();
   try {
     const openMs = await measureOpening(plan.file, reaper);
     const asked = await measureAnswers(plan, reaper);
-    tell('Verifying it.');
+    tell('Verifying the trace.');
     const verifyMBPerSecond = await measureVerification(plan.file, recorded.fileBytes, reaper);
     return { ...recorded, openMs, ...asked, verifyMBPerSecond };
   } finally {
@@ -107,7 +107,7 @@ async function record(
   const startedMs = performance.now();
   const processor = process.cpuUsage();
   const recording = TraceRecording.make(file, spoolFolder, header);
-  await recording.close('complete', 'the run was long enough');
+  await recording.close('complete', 'the run reached its target length');
   const { user, system } = process.cpuUsage(processor);
   const seconds = (performance.now() - startedMs) / 1000;
   const fileBytes = statSync(file).size;

@@ -36,7 +36,7 @@ export function readOptionFlags(flags: readonly string[] = []): OptionOverrides 
     if (!checked.success) {
       const issue = checked.error.issues[0];
       if (issue?.code === 'unrecognized_keys') throw unknownOption(flag, name);
-      throw new UsageError(`--option ${flag}: ${name} must be ${issue?.message ?? 'something else'}.`);
+      throw new UsageError(`--option ${flag}: ${name} must be ${issue?.message ?? 'a valid value'}.`);
     }
     for (const [key, field] of Object.entries(one)) {
       const known = fields[key];
@@ -73,7 +73,7 @@ export function readOptionFlagsForDrawing(
   const { min, max } = electionTimeoutMs ?? {};
   if ((min === undefined) !== (max === undefined))
     throw new UsageError(
-      `--option: give electionTimeoutMs.min and electionTimeoutMs.max both: what is left out is drawn.`,
+      `--option: give both electionTimeoutMs.min and electionTimeoutMs.max, because an omitted option is chosen at random.`,
     );
   const timeouts = min === undefined || max === undefined ? {} : { electionTimeoutMs: { min, max } };
   const given: Partial<ProtocolOptions> = { ...withoutUndefined(rest), ...timeouts };
@@ -95,7 +95,7 @@ export function readBug(name: string | undefined): PlantedBug | 'none' | undefin
   if (name === undefined) return undefined;
   const bug = BUG_CHOICES.find((known) => known === name);
   if (bug === undefined)
-    throw new UsageError(`--bug ${name}: there is no such bug; there are ${BUG_CHOICES.join(', ')}.`);
+    throw new UsageError(`--bug ${name}: unknown bug. Available bugs: ${BUG_CHOICES.join(', ')}.`);
   return bug;
 }
 
@@ -103,14 +103,13 @@ export function readBug(name: string | undefined): PlantedBug | 'none' | undefin
 export function readProtocol(name: string | undefined): ProtocolId | undefined {
   if (name === undefined || isProtocol(name)) return name;
   throw new UsageError(
-    `--protocol ${name}: there is no such protocol; there are ${Object.keys(PROTOCOLS).join(' and ')}.`,
+    `--protocol ${name}: unknown protocol. Available protocols: ${Object.keys(PROTOCOLS).join(', ')}.`,
   );
 }
 
 function readFlag(flag: string): [name: string, value: unknown] {
   const at = flag.indexOf('=');
-  if (at <= 0)
-    throw new UsageError(`--option ${flag}: write the option's name and its value, such as preVote=true.`);
+  if (at <= 0) throw new UsageError(`--option ${flag}: expected name=value, such as preVote=true.`);
   const name = flag.slice(0, at);
   const text = flag.slice(at + 1);
   let value: unknown;
@@ -121,7 +120,7 @@ function readFlag(flag: string): [name: string, value: unknown] {
   }
   if (value === undefined || value === null || typeof value === 'object')
     throw new UsageError(
-      `--option ${flag}: "${text}" is no value; write a number, true, false or a word, and a field of a record by its name, such as electionTimeoutMs.min=150.`,
+      `--option ${flag}: "${text}" is not a valid value. Use a number, true, false or a word. Set nested fields individually, such as electionTimeoutMs.min=150.`,
     );
   return [name, value];
 }
@@ -136,7 +135,7 @@ function nested(name: string, value: unknown): Record<string, unknown> {
 
 function unknownOption(flag: string, name: string): UsageError {
   return new UsageError(
-    `--option ${flag}: there is no option "${name}"; there are ${OPTION_NAMES.join(', ')}.`,
+    `--option ${flag}: unknown option "${name}". Available options: ${OPTION_NAMES.join(', ')}.`,
   );
 }
 

@@ -54,7 +54,7 @@ export function table(rows: readonly (readonly (string | number)[])[]): string {
 export function wholeNumber(name: string, text: string, min: number, max: number): number {
   const value = Number(text);
   if (!/^\d+$/.test(text) || value < min || value > max) {
-    throw new UsageError(`${name} must be a whole number from ${min} to ${max}, not "${text}".`);
+    throw new UsageError(`${name} must be an integer from ${min} to ${max}, not "${text}".`);
   }
   return value;
 }

@@ -34,14 +34,14 @@ function refuseEmpty(command: Command): void {
   const at = command.args.indexOf('');
   const empty =
     option?.long ?? (at < 0 ? undefined : `<${command.registeredArguments[at]?.name() ?? 'argument'}>`);
-  if (empty !== undefined) throw new UsageError(`${empty} is empty: say what it is to be, or leave it away.`);
+  if (empty !== undefined) throw new UsageError(`${empty} is empty. Give it a value or remove it.`);
 }
 
 /** Returns the exit code: 0 on success, 1 if a check or expectation failed, 2 for invalid usage or input. */
 async function main(args: string[]): Promise<number> {
   let code = 0;
   const program = new Command(commandText('').trim())
-    .description('Runs, records, inspects and breaks real consensus clusters.')
+    .description('Run, record and inspect real consensus clusters, and inject faults into them.')
     .version(labVersion())
     .exitOverride()
     .configureOutput({ writeErr: (text) => process.stderr.write(harmless(text)) });

@@ -13,7 +13,7 @@ export function resultInWords(scenario: Scenario, result: ScenarioResult): strin
   return [
     `${scenario.title}: ${verdictWords(result)} (seed ${result.seed})`,
     ...expectationWords(result),
-    ...findings.map(({ rule, text }) => `  found    ${rule}: ${text}`),
+    ...findings.map(({ rule, text }) => `  finding  ${rule}: ${text}`),
     '',
     table(result.ballots === undefined ? electionRows(result) : ballotRows(result.ballots)),
     '',
@@ -22,9 +22,9 @@ export function resultInWords(scenario: Scenario, result: ScenarioResult): strin
     ...memoryWords(result),
     ...bugWords(scenario, result),
     `rules       ${rulesWords(result)}`,
-    `operations  ${operations.invoked} invoked, ${operations.acknowledged} acknowledged, ${operations.failed} failed, ${operations.unknown} unknown, ${operations.lost ?? 'nobody can say how many'} lost`,
+    `operations  ${operations.invoked} invoked, ${operations.acknowledged} acknowledged, ${operations.failed} failed, ${operations.unknown} unknown, ${operations.lost ?? 'an unknown number'} lost`,
     `messages    ${messages.sent} sent, ${messages.delivered} delivered, ${messages.dropped} dropped`,
-    `trace       ${trace.file}: ${trace.events} events, ${trace.gaps} gaps, ${trace.complete ? 'complete' : 'not complete'}`,
+    `trace       ${trace.file}: ${trace.events} events, ${trace.gaps} gaps, ${trace.complete ? 'complete' : 'incomplete'}`,
   ].join('\n');
 }
 
@@ -45,7 +45,7 @@ function electionRows({ protocol, elections }: ScenarioResult): (string | number
 /** Basic Paxos has no elections, so ballots are listed instead. */
 function ballotRows(ballots: readonly BallotCount[]): (string | number)[][] {
   return [
-    ['proposer', 'ballots chosen', 'ballots outbid'],
+    ['proposer', 'ballots chosen', 'ballots preempted'],
     ...ballots.map(({ node, chosen, outbid }) => [node, chosen, outbid]),
   ];
 }
@@ -71,15 +71,16 @@ function bugWords({ bug }: Scenario, { findings }: ScenarioResult): string[] {
   const outcome =
     findings.length > 0
       ? 'planted in every node'
-      : `planted in every node, but no rule was broken. The scenario bugs/${bug} provokes it`;
+      : `planted in every node, but no rule was violated. Run the scenario bugs/${bug} to trigger it`;
   return [`bug         ${bug}: ${outcome}`];
 }
 
 function verdictWords({ ok, interrupted, expectations }: ScenarioResult): string {
-  if (ok) return expectations.length === 0 ? 'done; it expects nothing' : 'all expectations met';
+  if (ok)
+    return expectations.length === 0 ? 'finished, with no expectations to check' : 'all expectations met';
   const isBroken = expectations.some(({ met, judged }) => !met && judged !== false);
-  if (!interrupted) return 'NOT as expected';
-  return `INTERRUPTED before its steps were done${isBroken ? ', and NOT as expected' : ''}`;
+  if (!interrupted) return 'expectations NOT met';
+  return `INTERRUPTED before its steps finished${isBroken ? '; expectations NOT met' : ''}`;
 }
 
 /**
@@ -95,7 +96,7 @@ function expectationWords({ expectations }: ScenarioResult): string[] {
     if (judged === false) lines.push(`  unknown  ${text}: ${measured}`);
     else if (!met) lines.push(`  NOT MET  ${text}: ${measured}`);
     else if (times.delete(text))
-      lines.push(`  met      ${text}: ${measured}${count > 1 ? `, the last of ${count} times` : ''}`);
+      lines.push(`  met      ${text}: ${measured}${count > 1 ? ` (last of ${count} checks)` : ''}`);
   }
   return lines.reverse();
 }
@@ -103,7 +104,7 @@ function expectationWords({ expectations }: ScenarioResult): string[] {
 function rulesWords({ rules }: ScenarioResult): string {
   const { holds, violated, 'not exercised': idle } = countOutcomes(rules);
   const doubts = rules.flatMap(({ id, verdict, reason }) =>
-    verdict === 'unknown' ? [`${id}: ${reason ?? 'not everything could be seen'}`] : [],
+    verdict === 'unknown' ? [`${id}: ${reason ?? 'the evidence is incomplete'}`] : [],
   );
   const counts = `${holds} hold, ${idle > 0 ? `${idle} not exercised, ` : ''}${violated} violated, ${doubts.length} unknown`;
   return doubts.length === 0 ? counts : `${counts} (${doubts.join('; ')})`;
@@ -117,7 +118,7 @@ const ENDINGS: Readonly<Record<string, string>> = {
 
 function downWords({ downUnasked = [] }: ScenarioResult): string[] {
   return downUnasked.map(({ node, atMs, how, error }) => {
-    const why = error === null ? 'nothing in this run asked for it' : error;
+    const why = error === null ? 'the run did not request this' : error;
     return `node down   ${node} ${ENDINGS[how] ?? how} at ${(atMs / 1e3).toFixed(3)} s: ${why}`;
   });
 }

@@ -152,9 +152,9 @@ function rootOrUsage(): ReturnType<typeof openDataRoot> {
 function requireEmpty(folder: string): void {
   if (!existsSync(folder)) return;
   if (!statSync(folder).isDirectory())
-    throw new UsageError(`--keep-disks: ${folder} is a file. Name a new folder.`);
+    throw new UsageError(`--keep-disks: ${folder} is a file. Specify a new folder.`);
   if (readdirSync(folder).length > 0)
-    throw new UsageError(`--keep-disks ${folder}: the folder is not empty. Name a new one.`);
+    throw new UsageError(`--keep-disks ${folder}: the folder is not empty. Specify a new folder.`);
 }
 
 /**
@@ -163,13 +163,15 @@ function requireEmpty(folder: string): void {
  */
 function requireWritable(folder: string, flag: string): void {
   if (!existsSync(folder))
-    throw new UsageError(`${flag}: the folder ${folder} does not exist. Name a folder that can be written.`);
+    throw new UsageError(
+      `${flag}: the folder ${folder} does not exist. Choose an existing, writable folder.`,
+    );
   try {
     rmdirSync(mkdtempSync(path.join(folder, '.quorum-lab-')));
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     throw new UsageError(
-      `${flag}: the folder ${folder} cannot be written (${code}). Name a folder that can be written.`,
+      `${flag}: cannot write to the folder ${folder} (${code}). Choose a writable folder.`,
     );
   }
 }
@@ -182,12 +184,14 @@ export function checkTraceFile(given: string): string {
   const file = path.resolve(given);
   requireWritable(path.dirname(file), '--trace');
   if (!existsSync(file)) return file;
-  if (!statSync(file).isFile()) throw new UsageError(`--trace: ${file} is a folder. Name a file.`);
+  if (!statSync(file).isFile()) throw new UsageError(`--trace: ${file} is a folder. Specify a file.`);
   if (statSync(file).size > 0 && !isTrace(file)) {
-    throw new UsageError(`--trace: ${file} exists and is no trace, so it is left alone. Name another file.`);
+    throw new UsageError(
+      `--trace: ${file} exists and is not a trace, so it will not be overwritten. Choose another file.`,
+    );
   }
   if (isTaken(file))
-    throw new UsageError(`--trace: another run is being recorded into ${file}. Name another file.`);
+    throw new UsageError(`--trace: another run is being recorded to ${file}. Choose another file.`);
   return file;
 }
 

@@ -47,33 +47,30 @@ interface RunFlags {
 
 export function addRun(program: Command, finish: (code: number) => void): void {
   addOptionFlag(program.command('run'), 'override an option of the protocol')
-    .description('Run a scenario and say whether its expectations were met.')
-    .argument('[scenario]', 'a scenario file, or the name of a shipped one')
+    .description('Run a scenario and report whether its expectations were met.')
+    .argument('[scenario]', 'a scenario file, or a built-in scenario name')
     .option('--engine <engine>', 'process: real processes; simulation: virtual time', 'process')
-    .option(
-      '--protocol <protocol>',
-      `${Object.keys(PROTOCOLS).join(' or ')}, instead of the scenario's protocol`,
-    )
-    .option('--profile <name>', "timers and options, instead of the scenario's profile")
-    .option('--seed <n>', 'seed of all random choices')
-    .option('--for <duration>', 'end the run after this long (20s, 10m); a soak goes on until then')
+    .option('--protocol <protocol>', `${Object.keys(PROTOCOLS).join(' or ')} (overrides the scenario)`)
+    .option('--profile <name>', 'timers and options (overrides the scenario)')
+    .option('--seed <n>', 'seed for all random choices')
+    .option('--for <duration>', 'stop the run after this long (20s, 10m); a soak test repeats until then')
     .option('--trace <file>', 'write the trace here instead of the data folder')
     .option('--keep-disks <folder>', "keep the nodes' databases in this folder")
-    .option('--trace-size-max <size>', 'end the run when its trace is so large (500MB, 20GB)')
+    .option('--trace-size-max <size>', 'stop the run when its trace reaches this size (500MB, 20GB)')
     .option(
       '--keep <what>',
-      'all: the whole trace; windows: only what happened around findings, so that a run of any length fits on the disk (all unless said)',
+      'all: the whole trace; windows: only the time around findings, so that a run of any length fits on disk (default: all)',
     )
-    .option('--stop-at-finding', 'freeze the cluster at the first finding and end the run')
+    .option('--stop-at-finding', 'freeze the cluster and stop the run at the first finding')
     .option(
       '--bug <id>',
-      'run every node with this planted bug; none: without the one that the scenario names',
+      'run every node with this planted bug; none disables the bug that the scenario names',
     )
     .option('--json', 'print one JSON object')
     .action(async (scenario: string | undefined, flags: RunFlags) => {
       if (scenario === undefined)
         throw new UsageError(
-          `Say which scenario: a file, or ${shippedScenarios()
+          `Specify a scenario file or one of the built-in scenarios: ${shippedScenarios()
             .map(({ name }) => name)
             .join(', ')}.`,
         );
@@ -91,23 +88,23 @@ const OF_PROCESSES = {
 async function run(name: string, flags: RunFlags): Promise<number> {
   const engine = ENGINES.find((known) => known === flags.engine);
   if (engine === undefined)
-    throw new UsageError(`There is no engine "${flags.engine}"; there are ${ENGINES.join(' and ')}.`);
+    throw new UsageError(`Unknown engine "${flags.engine}". Use ${ENGINES.join(' or ')}.`);
   const needless = Object.entries(OF_PROCESSES).find(([flag]) => flags[flag as keyof RunFlags] !== undefined);
   if (engine === 'simulation' && needless !== undefined)
     throw new UsageError(
-      `${needless[1]} is for real processes: a simulated run has neither disks nor a recorder at work, and is checked when it is over.`,
+      `${needless[1]} requires --engine process. A simulated run has no real disks or live recorder, and is checked after it ends.`,
     );
   const seed = flags.seed === undefined ? drawSeed() : wholeNumber('--seed', flags.seed, 0, 2 ** 48);
   const forMs = flags.for === undefined ? undefined : parseDuration(flags.for);
   if (flags.for !== undefined && forMs === undefined)
-    throw new UsageError(`--for "${flags.for}" is no duration; write 20s or 10m.`);
+    throw new UsageError(`--for "${flags.for}" is not a valid duration. Use a value such as 20s or 10m.`);
   if (forMs !== undefined && forMs > DURATION_MS_MAX)
     throw new UsageError(
-      `--for "${flags.for}" is longer than a run may last, which is ${DURATION_MS_MAX / 3_600_000}h.`,
+      `--for "${flags.for}" exceeds the maximum run length of ${DURATION_MS_MAX / 3_600_000}h.`,
     );
   const traceBytesMax = flags.traceSizeMax === undefined ? undefined : readSize(flags.traceSizeMax);
   if (flags.keep !== undefined && flags.keep !== 'all' && flags.keep !== 'windows')
-    throw new UsageError(`--keep "${flags.keep}" is neither all nor windows.`);
+    throw new UsageError(`--keep must be all or windows, not "${flags.keep}".`);
   const overrides = readOptionFlags(flags.option);
   const asked = readBug(flags.bug);
   const { scenario: written, text } = open(name, flags.protocol);
@@ -115,14 +112,14 @@ async function run(name: string, flags: RunFlags): Promise<number> {
   const { bug } = scenario;
   if (!scenario.engines.includes(engine))
     throw new UsageError(
-      `"${scenario.title}" runs on ${scenario.engines.join(' and ')} only: it does what the ${engine} engine cannot. Leave --engine ${engine} away.`,
+      `"${scenario.title}" needs features that the ${engine} engine lacks. Run it with --engine ${scenario.engines.join(' or ')}.`,
     );
   if (engine === 'process') assertRunsHere(scenario, { file: name, text });
   if (engine === 'simulation' && bug !== undefined && !BUGS.some((known) => known === bug))
-    throw new UsageError(`The bug ${bug} needs real disks. Leave --engine ${engine} away.`);
+    throw new UsageError(`The bug ${bug} needs real disks. Remove --engine ${engine}.`);
   if (flags.keep === 'windows' && scenario.expect.some(looksAtTimes))
     throw new UsageError(
-      `"${scenario.title}" expects something of the writes during a fault, which takes the whole trace. Leave --keep windows away.`,
+      `"${scenario.title}" has an expectation about writes during a fault, which needs the whole trace. Remove --keep windows.`,
     );
   const profile = flags.profile ?? scenario.cluster.profile;
   const beginning = beginningOf(scenario, { protocol: readProtocol(flags.protocol), profile });
@@ -183,13 +180,13 @@ async function run(name: string, flags: RunFlags): Promise<number> {
     if (flags.json) printJson(result);
     else {
       print(resultInWords(scenario, result));
-      progress(`To look at it: ${commandText(`serve "${result.trace.file}"`)}`);
+      progress(`To view the trace: ${commandText(`serve "${result.trace.file}"`)}`);
     }
     return result.ok ? 0 : 1;
   } catch (error) {
     failure = (error as Error).message;
     if (engine === 'simulation')
-      progress(`The run has no trace. The same command with --seed ${seed} does the same run again.`);
+      progress(`No trace was written. To reproduce the run, repeat the command with --seed ${seed}.`);
     throw error;
   } finally {
     clearTimeout(timer);
@@ -202,7 +199,9 @@ async function run(name: string, flags: RunFlags): Promise<number> {
 function readSize(text: string): number {
   const bytes = parseSize(text);
   if (bytes === undefined)
-    throw new UsageError(`--trace-size-max "${text}" is no size; write 500MB or 20GB.`);
+    throw new UsageError(
+      `--trace-size-max "${text}" is not a valid size. Use a value such as 500MB or 20GB.`,
+    );
   return bytes;
 }
 
@@ -221,7 +220,7 @@ function leaderTeller(protocol: string): (snapshot: LiveSnapshot) => void {
     const at = `${(snapshot.atNs / 1e9).toFixed(3)} s`;
     const term = snapshot.state.nodes.find(({ id }) => id === leader)?.term ?? 0;
     progress(
-      `${at}: ${leader === undefined ? 'no leader' : `${leader} leads ${wordsOf(protocol).named(term)}`}`,
+      `${at}: ${leader === undefined ? 'no leader' : `${leader} is leader of ${wordsOf(protocol).named(term)}`}`,
     );
   };
 }

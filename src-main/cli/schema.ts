@@ -13,7 +13,7 @@ const ENDING = '.schema.json';
 export function addSchema(program: Command, finish: (code: number) => void): void {
   program
     .command('schema')
-    .description('Print the JSON Schema of a kind of file, for editors.')
+    .description('Print the JSON Schema for a kind of file, for use in editors.')
     .argument('<kind>', 'scenario, experiment, claim, exercise or pack')
     .action((kind: string) => {
       process.stdout.write(schemaOf(kind));
@@ -27,5 +27,5 @@ function schemaOf(kind: string): string {
     file.endsWith(ENDING) ? [file.slice(0, -ENDING.length)] : [],
   );
   if (kinds.includes(kind)) return readFileSync(path.join(folder, `${kind}${ENDING}`), 'utf8');
-  throw new UsageError(`There is no schema of "${kind}"; there are ${kinds.sort().join(', ')}.`);
+  throw new UsageError(`Unknown schema "${kind}". Available schemas: ${kinds.sort().join(', ')}.`);
 }

@@ -6,8 +6,8 @@ import { print, printJson, progress, UsageError, wholeNumber } from './output.ts
 export function addServe(program: Command, finish: (code: number) => void): void {
   program
     .command('serve')
-    .description('Serve the window to a browser on this machine; listens on 127.0.0.1 only.')
-    .argument('[trace...]', 'traces or quorum-lab:// links to show')
+    .description('Serve the window to a browser on this machine (127.0.0.1 only).')
+    .argument('[trace...]', 'traces or quorum-lab:// links to open')
     .option('--port <n>', 'TCP port; 0 lets the system choose', '0')
     .option('--json', 'print the address as one JSON object')
     .action(async (open: string[], flags: { port: string; json?: boolean }) =>
@@ -26,7 +26,7 @@ async function serve(open: string[], flags: { port: string; json?: boolean }): P
   });
   if (flags.json) printJson({ address: host.address });
   else print(`Quorum Lab is at ${host.address}`);
-  progress('The address lets one browser in, once. Ctrl+C stops the lab and every cluster it runs.');
+  progress('This link works once, for one browser. Press Ctrl+C to stop the lab and all its clusters.');
   await new Promise<void>((resolve) => {
     // Use `on`, not `once`: one Ctrl+C arrives from the terminal, npm and the launcher, and must not
     // interrupt the closing of a run.

@@ -58,16 +58,19 @@ const VIOLATIONS_MAX = 20;
 const SCHEDULES_MAX = 10_000_000;
 
 export function addSimulate(program: Command, finish: (code: number) => void): void {
-  addOptionFlag(program.command('simulate'), 'an option of all schedules instead of a drawn one')
-    .description('Run random schedules in virtual time and check every rule on each.')
-    .option('--schedules <n>', 'how many (default: 1000)')
-    .option('--first-seed <s>', 'seed of the first one; the others follow (default: 1)')
-    .option('--nodes <n>', 'voters at the beginning (default: drawn from 2 to 7)')
+  addOptionFlag(
+    program.command('simulate'),
+    'fix an option for all schedules instead of choosing it at random',
+  )
+    .description('Run random schedules in virtual time and check every rule on each one.')
+    .option('--schedules <n>', 'number of schedules (default: 1000)')
+    .option('--first-seed <s>', 'seed of the first schedule; the others use consecutive seeds (default: 1)')
+    .option('--nodes <n>', 'initial number of voters (default: random, 2 to 7)')
     .option('--protocol <protocol>', Object.keys(PROTOCOLS).join(' or '), 'raft')
-    .option('--bug <id>', 'plant this bug and stop at the first schedule that shows it')
-    .option('--workers <n>', 'threads (default: one a core)')
-    .option('--out <folder>', 'where traces of violations go (default: the data folder)')
-    .option('--replay <file>', 'run the one schedule of this file')
+    .option('--bug <id>', 'plant this bug and stop at the first schedule that exposes it')
+    .option('--workers <n>', 'number of threads (default: one per core)')
+    .option('--out <folder>', 'folder for the traces of violations (default: the data folder)')
+    .option('--replay <file>', 'run only the schedule in this file')
     .option('--json', 'print one JSON object')
     .action(async (flags: SimulateFlags) => finish(await simulate(flags)));
 }
@@ -75,7 +78,7 @@ export function addSimulate(program: Command, finish: (code: number) => void): v
 async function simulate(flags: SimulateFlags): Promise<number> {
   if (!isProtocol(flags.protocol))
     throw new UsageError(
-      `There is no protocol "${flags.protocol}" to simulate; there is ${Object.keys(PROTOCOLS).join(', ')}.`,
+      `Unknown protocol "${flags.protocol}". Available protocols: ${Object.keys(PROTOCOLS).join(', ')}.`,
     );
   const place = placeOf(flags.out);
   const report = flags.replay === undefined ? await hunt(flags, place) : await replay(flags.replay, place);
@@ -108,7 +111,7 @@ async function replay(file: string, place: Place): Promise<SimulationReport> {
   try {
     schedule = readSchedule(text);
   } catch (error) {
-    throw new UsageError(`${file} holds no schedule that can be run: ${(error as Error).message}`);
+    throw new UsageError(`${file} is not a valid schedule: ${(error as Error).message}`);
   }
   const startedMs = performance.now();
   const { finding, messages, hash } = runSchedule(schedule);
@@ -129,7 +132,7 @@ function requestOf({ protocol, bug, nodes, option }: SimulateFlags): DrawRequest
   const id = protocolIdOf(protocol);
   const bugs = simulatedBugsOf(id);
   if (bug !== undefined && !isOneOf(bugs, bug))
-    throw new UsageError(`There is no planted bug "${bug}" of ${protocol}; there are ${bugs.join(', ')}.`);
+    throw new UsageError(`Unknown planted bug "${bug}" for ${protocol}. Available bugs: ${bugs.join(', ')}.`);
   const count = nodes === undefined ? undefined : wholeNumber('--nodes', nodes, 1, 9);
   return {
     protocol: id,
@@ -147,7 +150,7 @@ function isOneOf(bugs: readonly Bug[], name: string): name is Bug {
 async function settle(schedule: Schedule, finding: RunFinding, place: Place): Promise<Violation> {
   const shrunk = shrink(schedule, finding);
   progress(
-    `seed ${schedule.seed} shrunk from ${scheduledEvents(schedule)} to ${scheduledEvents(shrunk.schedule)} scheduled events by ${shrunk.runs} runs`,
+    `seed ${schedule.seed}: shrunk from ${scheduledEvents(schedule)} to ${scheduledEvents(shrunk.schedule)} scheduled events in ${shrunk.runs} runs`,
   );
   return record(shrunk.schedule, shrunk.finding, place);
 }
@@ -183,7 +186,7 @@ function placeOf(out: string | undefined): Place {
       } catch (error) {
         const { code } = error as NodeJS.ErrnoException;
         throw new UsageError(
-          `--out: the folder ${folder} cannot be made (${code}). Name one that can be written.`,
+          `--out: cannot create the folder ${folder} (${code}). Choose a writable location.`,
         );
       }
       return file;
@@ -195,9 +198,9 @@ function tell(schedules: number): CampaignListener {
   return {
     progress: ({ done, violations, schedulesPerSecond, secondsLeft }) =>
       progress(
-        `${done} of ${schedules} schedules, ${schedulesPerSecond.toFixed(0)} a second, ${violations} violations, ${wholeSpanText(secondsLeft * 1e9)} left`,
+        `${done} of ${schedules} schedules, ${schedulesPerSecond.toFixed(0)} per second, ${violations} violations, ${wholeSpanText(secondsLeft * 1e9)} left`,
       ),
-    violation: ({ seed, finding }) => progress(`seed ${seed} breaks ${finding?.rule}: ${finding?.text}`),
+    violation: ({ seed, finding }) => progress(`seed ${seed} violates ${finding?.rule}: ${finding?.text}`),
   };
 }
 
@@ -216,12 +219,12 @@ function reportOf(result: CampaignResult, violations: readonly Violation[]): Sim
 function describe(report: SimulationReport): string {
   const { violations, schedules, schedulesPerSecond, messages, wallSeconds, traceHash } = report;
   return [
-    `${schedules} schedules, ${messages} messages delivered, in ${spanText(wallSeconds * 1e9)} (${schedulesPerSecond.toFixed(0)} schedules a second)`,
+    `${schedules} schedules, ${messages} messages delivered, in ${spanText(wallSeconds * 1e9)} (${schedulesPerSecond.toFixed(0)} schedules per second)`,
     `hash of all traces ${traceHash}`,
-    ...(violations.length === 0 ? ['No rule was broken.'] : []),
+    ...(violations.length === 0 ? ['No rule was violated.'] : []),
     ...violations.flatMap(({ seed, rule, shrunkEvents, trace, text }) => [
       '',
-      `seed ${seed} breaks ${rule}, shown by ${shrunkEvents} scheduled events`,
+      `seed ${seed} violates ${rule}, reproduced with ${shrunkEvents} scheduled events`,
       `  ${text}`,
       `  trace ${trace}`,
     ]),

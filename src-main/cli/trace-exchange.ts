@@ -20,18 +20,18 @@ const TOLD_MS = 1_000;
 export function addExport(trace: Command, finish: (code: number) => void): void {
   trace
     .command('export')
-    .description('Write a trace in another format.')
+    .description('Export a trace to another format.')
     .argument('<file>')
     .requiredOption('--format <format>', `one of ${EXPORT_FORMATS.join(', ')}`)
-    .requiredOption('--out <file>', 'where to write it; - for standard output')
-    .option('--table <table>', 'which table, for csv', 'event')
-    .option('--redact', 'put hashes in place of keys, values, errors and whatever names a machine')
-    .option('--force', 'replace the file if it is there')
+    .requiredOption('--out <file>', 'output file; - for standard output')
+    .option('--table <table>', 'the table to export, for csv', 'event')
+    .option('--redact', 'replace keys, values, errors and machine identifiers with hashes')
+    .option('--force', 'overwrite the output file if it exists')
     .option('--json', 'print one JSON object')
     .action(async (file: string, flags: ExportFlags) => {
       const format = oneOf('--format', EXPORT_FORMATS, flags.format);
       if (flags.out === '-' && flags.json)
-        throw new UsageError('--json and --out - both want standard output; choose one of them.');
+        throw new UsageError('--json and --out - both write to standard output. Use only one of them.');
       await exported(path.resolve(file), format, flags);
       finish(0);
     });
@@ -41,13 +41,13 @@ export function addImport(trace: Command, finish: (code: number) => void): void 
   trace
     .command('import')
     .description(
-      'Make a trace of a file of another format, of a folder that a test tool stored, or of the logs of the servers of a cluster.',
+      'Create a trace from a file in another format, a test tool’s output folder, or the server logs of a cluster.',
     )
     .argument('<file>')
     .argument('[more...]', "the logs of the cluster's other servers")
-    .requiredOption('--out <file>', 'the trace to make')
+    .requiredOption('--out <file>', 'the trace file to create')
     .option('--format <format>', `auto, or one of ${IMPORT_FORMATS.join(', ')}`, 'auto')
-    .option('--force', 'replace the file if it is there')
+    .option('--force', 'overwrite the output file if it exists')
     .option('--json', 'print one JSON object')
     .action(async (file: string, more: string[], flags: ImportFlags) => {
       const format = oneOf('--format', ['auto', ...IMPORT_FORMATS] as const, flags.format);
@@ -87,7 +87,9 @@ async function exported(traceFile: string, format: ExportFormat, flags: ExportFl
   );
   if (json) printJson({ file: traceFile, out, format, redacted: redact, ...outcome });
   else
-    progress(`${outcome.events} events, ${outcome.bytes} bytes to ${out === '-' ? 'standard output' : out}`);
+    progress(
+      `Exported ${outcome.events} events (${outcome.bytes} bytes) to ${out === '-' ? 'standard output' : out}`,
+    );
 }
 
 async function imported(
@@ -112,7 +114,7 @@ async function imported(
     printJson({ file, ...(more.length > 0 ? { more } : {}), out, ...outcome });
     return;
   }
-  print(`${out}: ${outcome.events} events of ${outcome.format}, run ${outcome.runId}`);
+  print(`${out}: ${outcome.events} events imported from ${outcome.format}, run ${outcome.runId}`);
   for (const note of outcome.notes ?? []) print(note);
 }
 
@@ -143,6 +145,6 @@ function telling(): (at: Progress) => void {
 
 function oneOf<const Word extends string>(flag: string, words: readonly Word[], given: string): Word {
   const word = words.find((known) => known === given);
-  if (word === undefined) throw new UsageError(`${flag} "${given}": it must be one of ${words.join(', ')}.`);
+  if (word === undefined) throw new UsageError(`${flag} must be one of ${words.join(', ')}, not "${given}".`);
   return word;
 }

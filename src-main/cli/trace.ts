@@ -23,18 +23,20 @@ import { measureText, type RunMeasure } from '../trace/model/certainty.ts';
 import { coverageNotes, isClientHistory } from '../trace/model/coverage.ts';
 
 export function addTrace(program: Command, finish: (code: number) => void): void {
-  const trace = program.command('trace').description('Look into a trace file.');
+  const trace = program.command('trace').description('Inspect, export and import traces.');
   addExport(trace, finish);
   addImport(trace, finish);
   trace
     .command('scenario')
-    .description('Write what was done to the run as a scenario that does it again.')
+    .description('Write a scenario that repeats the actions of a recorded run.')
     .argument('<file>')
-    .requiredOption('--out <file>', 'where to write it; - for standard output')
-    .option('--force', 'replace the file if it is there')
+    .requiredOption('--out <file>', 'output file; - for standard output')
+    .option('--force', 'overwrite the output file if it exists')
     .action(async (file: string, flags: { out: string; force?: boolean }) => {
       if (flags.out !== '-' && flags.force !== true && existsSync(flags.out))
-        throw new UsageError(`--out ${flags.out}: the file exists. Name another one, or add --force.`);
+        throw new UsageError(
+          `--out ${flags.out}: the file already exists. Choose another file or add --force.`,
+        );
       // Loaded on demand, because the scenario writer takes longer to load than a trace query takes to run.
       const { recordedScenario } = await import('../lab/recorded-scenario.ts');
       await reading(file, async (reader) => {
@@ -46,9 +48,9 @@ export function addTrace(program: Command, finish: (code: number) => void): void
     });
   trace
     .command('info')
-    .description('What the trace holds and whether it is whole.')
+    .description('Summarise a trace and show whether it is complete.')
     .argument('<file>')
-    .option('--verify', 'read the whole file and say whether it is sound')
+    .option('--verify', 'read the whole file and check its integrity')
     .option('--json', 'print one JSON object')
     .action(async (file: string, flags: { verify?: boolean; json?: boolean }) => {
       let verified: Verified = null;
@@ -60,9 +62,9 @@ export function addTrace(program: Command, finish: (code: number) => void): void
     });
   trace
     .command('state')
-    .description('The state of every node at a moment.')
+    .description('Show the state of every node at a point in time.')
     .argument('<file>')
-    .requiredOption('--at <duration>', 'the moment, from the start of the run (2.5s)')
+    .requiredOption('--at <duration>', 'the time, measured from the start of the run (2.5s)')
     .option('--json', 'print one JSON object')
     .action(async (file: string, flags: { at: string; json?: boolean }) => {
       const atNs = moment('--at', flags.at);
@@ -71,14 +73,14 @@ export function addTrace(program: Command, finish: (code: number) => void): void
     });
   trace
     .command('events')
-    .description('Events in order of time.')
+    .description('List events in time order.')
     .argument('<file>')
-    .option('--from <duration>', 'from this moment', '0s')
-    .option('--to <duration>', 'up to this moment')
-    .option('--node <id...>', 'only of these sources (n1, lab, load)')
-    .option('--kind <kind...>', 'only of these kinds')
-    .option('--text <text>', 'only where the sentence or the detail holds this text')
-    .option('--limit <n>', 'at most so many', '100')
+    .option('--from <duration>', 'start of the time range', '0s')
+    .option('--to <duration>', 'end of the time range')
+    .option('--node <id...>', 'only events from these sources (n1, lab, load)')
+    .option('--kind <kind...>', 'only events of these kinds')
+    .option('--text <text>', 'only events whose description or details contain this text')
+    .option('--limit <n>', 'maximum number of events', '100')
     .option('--json', 'print one JSON object')
     .action(async (file: string, flags: EventFlags) => {
       const span = {
@@ -106,7 +108,7 @@ function eventFilter(flags: EventFlags): EventFilter {
   const unknown = flags.kind?.find((kind) => !EVENT_KINDS.includes(kind as EventKind));
   if (unknown !== undefined)
     throw new UsageError(
-      `--kind ${unknown}: there is no such kind of event; there are ${EVENT_KINDS.join(', ')}.`,
+      `--kind ${unknown}: unknown event kind. Available kinds: ${EVENT_KINDS.join(', ')}.`,
     );
   return {
     ...(flags.node ? { sources: flags.node } : {}),
@@ -119,10 +121,11 @@ function moment(flag: string, text: string): number {
   const ms = parseDuration(text);
   if (ms === undefined)
     throw new UsageError(
-      `${flag} "${text}" is no moment; write it as a duration from the start, such as 2.5s or 250ms.`,
+      `${flag} "${text}" is not a valid time. Give a duration from the start of the run, such as 2.5s or 250ms.`,
     );
   const atNs = Math.round(ms * 1e6);
-  if (!Number.isSafeInteger(atNs)) throw new UsageError(`${flag} "${text}" is later than any run lasts.`);
+  if (!Number.isSafeInteger(atNs))
+    throw new UsageError(`${flag} "${text}" is too large. Give a time within the run.`);
   return atNs;
 }
 
@@ -152,7 +155,7 @@ function writeOut(file: string, text: string): void {
     writeWhole(path.resolve(file), text);
   } catch (error) {
     throw new UsageError(
-      `--out ${file} cannot be written (${reasonOf(error)}). Choose a folder that can be, with space left.`,
+      `--out: cannot write ${file} (${reasonOf(error)}). Choose a writable folder with free space.`,
     );
   }
 }
@@ -168,7 +171,7 @@ async function finishRecording(file: string, reaper: Reaper): Promise<void> {
   if (!existsSync(root.recordings) || readdirSync(root.recordings).length === 0) return;
   const { Recordings } = await import('../lab/recordings.ts');
   await new Recordings(root.recordings).finish(file, reaper, (backlogBytes) =>
-    progress(`Taking in what was not recorded yet: ${Math.ceil(backlogBytes / 2 ** 20)} MiB to go.`),
+    progress(`Recovering unrecorded events: ${Math.ceil(backlogBytes / 2 ** 20)} MiB left.`),
   );
 }
 
@@ -185,7 +188,7 @@ async function verify(file: string, reaper: Reaper): Promise<readonly string[]> 
     const percent = Math.floor(share * 10) * 10;
     if (percent > toldPercent) progress(`verifying ${(toldPercent = percent)} %`);
   });
-  return (await verification.ended) ?? ['its verification was stopped'];
+  return (await verification.ended) ?? ['verification was stopped'];
 }
 
 async function info(file: string, reader: ReaderProcess, verified: Verified, json: boolean): Promise<void> {
@@ -219,7 +222,7 @@ async function info(file: string, reader: ReaderProcess, verified: Verified, jso
           : `${found.nodes.length} nodes, ${found.protocol}, profile ${found.profile}${coverage.setup === 'none' ? '' : `, seed ${found.seed}`}`,
       ],
       ...coverageNotes(coverage).map((note, at) => [at === 0 ? 'coverage' : '', note]),
-      ...(found.forgotten.length > 0 ? [['kept', 'only windows around findings']] : []),
+      ...(found.forgotten.length > 0 ? [['kept', 'only time windows around findings']] : []),
       ['events', `${found.events}, ${found.gaps} gaps`],
       ['messages', shown('messages', found.messages)],
       ['operations', shown('operations', found.operations)],
@@ -231,7 +234,7 @@ async function info(file: string, reader: ReaderProcess, verified: Verified, jso
         verified === null
           ? 'no (see --verify)'
           : isSound(verified)
-            ? 'sound'
+            ? 'intact'
             : `damaged: ${verified.join('; ')}`,
       ],
     ]),
@@ -304,5 +307,5 @@ async function events(
     print(`${(event.atNs / 1e9).toFixed(6).padStart(12)}  ${id.padEnd(14)}  ${text}`);
   }
   if (found.total > found.events.length)
-    progress(`${found.events.length} of ${found.total} events; see --from and --limit.`);
+    progress(`Showing ${found.events.length} of ${found.total} events. Use --from and --limit to see more.`);
 }

@@ -12,22 +12,22 @@ import { readLines } from './lines.ts';
 
 const CCF: Source = {
   format: 'ccf-ndjson',
-  what: 'event of CCF’s consensus',
-  remedy: 'Record the trace again with a build that has CCF_RAFT_TRACING.',
+  what: 'CCF consensus event',
+  remedy: 'Record the trace again with a build that has CCF_RAFT_TRACING enabled.',
   unknown: [
     'clients',
-    'hashes of the log',
-    'what was applied',
-    'bodies of entries',
-    'votes for others, where CCF is of an earlier version',
+    'log hashes',
+    'applied entries',
+    'entry contents',
+    'votes for other nodes, in earlier versions of CCF',
     'disks',
     'processes',
     'bytes sent',
   ],
   workedOut: [
-    'terms of entries, from messages and from the term of the leader that made them',
-    'that a candidate votes for itself',
-    'that a node keeps what it has acknowledged',
+    'entry terms, from messages and from the term of the leader that created them',
+    'each candidate’s vote for itself',
+    'that a node has stored the entries it acknowledged',
   ],
 };
 const LINE_BYTES_MAX = 4 * 1024 * 1024;
@@ -47,7 +47,7 @@ export function importCcf(job: ImportJob): ImportedRun {
     if (told === undefined) continue;
     const name = names.of(told.state.node_id);
     if (name === undefined)
-      throw refused(file, line.number, 'names a node that cannot be told from another one', CCF.remedy);
+      throw refused(file, line.number, 'has a node id that is too similar to another node’s id', CCF.remedy);
     const node = nodes.get(name) ?? new CcfNode(name, (id) => names.of(id) ?? id);
     nodes.set(name, node);
     for (const one of node.linesOf(told)) reading.take(one, timeOf(fields));

@@ -82,8 +82,8 @@ export function readCcfLine(file: string, number: number, fields: Fields): CcfLi
   throw refused(
     file,
     number,
-    `${issue?.path.join('.') ?? 'it'} is not as in a trace of CCF’s consensus: ${issue?.message ?? 'it is of another form'}`,
-    'Record the trace again with CCF_RAFT_TRACING, or leave out the line.',
+    `${issue?.path.join('.') ?? 'the line'} is not valid in a CCF consensus trace: ${issue?.message ?? 'unexpected format'}`,
+    'Record the trace again with CCF_RAFT_TRACING, or remove the line.',
   );
 }
 
