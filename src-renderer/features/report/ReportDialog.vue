@@ -22,10 +22,12 @@ const percent = computed(() => Math.round((report.progress ?? 0) * 100));
     class="top-[12vh] max-h-[84vh] w-[min(30rem,92vw)] overflow-y-auto"
     @close="report.open = false"
   >
-    <template #description> One file about “{{ title }}”, for people who do not have Quorum Lab. </template>
+    <template #description>
+      Save a single file about “{{ title }}” that can be read without Quorum Lab.
+    </template>
     <form class="flex flex-col gap-3" @submit.prevent="report.make()">
       <fieldset>
-        <legend class="mb-1 text-t2">What it holds, after the facts of the run</legend>
+        <legend class="mb-1 text-t2">Sections to include after the run summary</legend>
         <div class="grid grid-cols-2 gap-x-3">
           <label
             v-for="section in REPORT_SECTIONS"
@@ -44,10 +46,10 @@ const percent = computed(() => Math.round((report.progress ?? 0) * 100));
       </fieldset>
       <label class="flex min-h-7 cursor-pointer items-center gap-2">
         <input v-model="report.redacted" type="checkbox" class="accent-(--accent)" />
-        Leave out what clients and operators wrote
+        Redact keys and values written by clients and operators
       </label>
       <fieldset>
-        <legend class="mb-1 text-t2">Saved as</legend>
+        <legend class="mb-1 text-t2">Format</legend>
         <div class="flex flex-wrap gap-x-5">
           <label class="flex min-h-7 cursor-pointer items-center gap-2">
             <input v-model="report.format" type="radio" class="accent-(--accent)" value="html" />
@@ -72,7 +74,7 @@ const percent = computed(() => Math.round((report.progress ?? 0) * 100));
       <p v-if="report.error" class="text-fault wrap-anywhere" role="alert">{{ report.error }}</p>
       <div class="flex items-center justify-end gap-2">
         <span class="mr-auto text-t2" role="status">
-          {{ report.busy ? `Drawing, ${percent} % done` : '' }}
+          {{ report.busy ? `Generating… ${percent} %` : '' }}
         </span>
         <button type="button" class="button" @click="report.open = false">Cancel</button>
         <button type="submit" class="button button-primary" :aria-disabled="report.busy || undefined">

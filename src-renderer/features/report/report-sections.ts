@@ -38,13 +38,13 @@ export function elections(data: ReportData): Markup {
     headings: [
       'leader',
       `#${words.term}`,
-      'before',
+      'previous leader',
       '#elected at',
       '#detection',
       '#campaign',
       `#${words.firstCommit}`,
       '#leaderless',
-      '#clients waited',
+      '#client downtime',
       `#${words.splitVotes}`,
       `${words.votes} from`,
       '',
@@ -54,7 +54,7 @@ export function elections(data: ReportData): Markup {
         html`<tr>
           <th scope="row">${row.leader}</th>
           ${numbers(electionTerm(row, words))}
-          <td>${row.previousLeader ?? (coverage.roles === 'full' ? 'nobody' : 'unknown')}</td>
+          <td>${row.previousLeader ?? (coverage.roles === 'full' ? 'none' : 'unknown')}</td>
           ${numbers(formatMoment(row.electedNs, 4), ...electionTimes(row, words, coverage))}
           <td>${votersText(row, coverage)}</td>
           <td>${linkTo(info, row.startedNs, `election:${row.number}`)}</td>
@@ -87,7 +87,7 @@ function emptyText(aspect: Aspect, coverage: Coverage, absent: string): string {
   const name = ASPECT_NAMES[aspect];
   return coverage[aspect] === 'none'
     ? `Unknown: the trace does not record ${name}.`
-    : `Unknown: none is recorded, but the trace records ${name} only in part.`;
+    : `Unknown: none were recorded, but the trace records ${name} only partially.`;
 }
 
 /** Renders the ballots table, which replaces the elections table for basic Paxos. */
@@ -95,8 +95,8 @@ function ballots({ totals }: ReportData): Markup {
   return table({
     id: 'elections',
     title: 'Ballots',
-    none: 'Nobody proposed anything.',
-    headings: ['proposer', '#chosen', '#outbid'],
+    none: 'No value was proposed.',
+    headings: ['proposer', '#chosen', '#preempted'],
     rows: (totals.ballots ?? []).map(
       ({ node, chosen, outbid }) =>
         html`<tr>
@@ -119,15 +119,15 @@ export function figures(data: ReportData): Markup {
 
 function operationsTable({ figures: run, totals, info }: ReportData): Markup {
   const { coverage, forgotten } = info;
-  const names = { ok: 'acknowledged', fail: 'failed', unknown: 'unknown', open: 'never ended' };
+  const names = { ok: 'acknowledged', fail: 'failed', unknown: 'unknown', open: 'never completed' };
   const invoked = measureText('operations', coverage, totals.operations.invoked, (n) =>
     counted(n, 'operation'),
   );
   return html`<div class="scroll">
     <table>
       <caption>
-        Client operations by outcome, and how long they took:
-        ${invoked}${forgotten.length > 0 && ', of which the table tells those that were kept'}.
+        Client operations and their latency, by outcome:
+        ${invoked}${forgotten.length > 0 && ' (the table covers only those that were kept)'}.
       </caption>
       <thead>
         <tr>
@@ -154,7 +154,7 @@ function messagesTable({ figures: run, totals, info }: ReportData): Markup {
     <table>
       <caption>
         Messages by type: ${messages(totals.messages.sent)} sent, ${messages(totals.messages.delivered)}
-        delivered${forgotten.length > 0 && '; the table tells of those that were kept'}.
+        delivered${forgotten.length > 0 && ' (the table covers only those that were kept)'}.
       </caption>
       <thead>
         <tr>
@@ -187,9 +187,9 @@ export function latency({ buckets, elections: held, faults: injected, info }: Re
       : html`<figure>
           ${chart}
           <figcaption>
-            Above: latency of acknowledged operations, p50 blue and p99 violet, logarithmic. Below:
-            acknowledged a second, green. Tinted:
-            faults.${wordsOf(info.protocol).isLed && ' Upright lines: a leader took office.'}
+            Top: latency of acknowledged operations on a log scale (p50 in blue, p99 in violet). Bottom:
+            acknowledged operations per second (green). Shaded areas are
+            faults.${wordsOf(info.protocol).isLed && ' Vertical lines mark new leaders.'}
           </figcaption>
         </figure>`;
   return html`<section aria-labelledby="latency">
@@ -203,7 +203,7 @@ export function faults({ faults: rows, exits, info }: ReportData): Markup {
   return table({
     id: 'faults',
     title: 'Faults',
-    none: emptyText('faults', info.coverage, 'Nothing was injected.'),
+    none: emptyText('faults', info.coverage, 'No faults were injected.'),
     headings: ['fault', '#from', '#to', 'parameters', ''],
     rows: rows.map(
       (row) =>
@@ -224,7 +224,7 @@ function processExits(exits: readonly EventDetail[], info: TraceInfo): Markup {
     title: 'Faults',
     none: '',
     caption:
-      'The trace does not record faults. It shows these crashes and stops of servers; there may have been others.',
+      'The trace does not record faults. It shows the following server crashes and stops, and there may have been others.',
     headings: ['event', '#at', ''],
     rows: exits.map(
       ({ id, text, event }) =>
@@ -252,14 +252,14 @@ export function settings({ options, scenario, coverage }: TraceInfo, { redacted 
   const script =
     scenario === null
       ? coverage.setup !== 'none' &&
-        html`<p class="muted">The run was no scenario: it was worked by hand.</p>`
+        html`<p class="muted">This run was controlled manually, without a scenario.</p>`
       : redacted
-        ? html`<p class="muted">The scenario was left out.</p>`
+        ? html`<p class="muted">The scenario is redacted.</p>`
         : html`<h3>Scenario</h3>
             <pre>${scenario}</pre>`;
   return html`<section aria-labelledby="settings">
     <h2 id="settings">Settings and scenario</h2>
-    <h3>${coverage.setup === 'none' ? 'Source of the trace' : 'Options of the replicas'}</h3>
+    <h3>${coverage.setup === 'none' ? 'Source of the trace' : 'Replica options'}</h3>
     <pre>${JSON.stringify(options, null, 2)}</pre>
     ${script}
   </section>`;

@@ -65,7 +65,7 @@ export const useReportStore = defineStore('report', () => {
       });
       if (!saved) return;
       open.value = false;
-      announcer.announce(`The report of “${data.info.title}” was saved.`);
+      announcer.announce(`Saved the report on “${data.info.title}”.`);
     } catch (cause) {
       error.value = sentenceOf(cause);
     } finally {

@@ -72,7 +72,7 @@ export function linkTo({ runId }: TraceInfo, atNs: number, select?: string): Mar
   return html`<a
     class="link"
     href="${link}"
-    aria-label="Open the moment ${formatMoment(atNs, 6)} in Quorum Lab"
+    aria-label="Open the run at ${formatMoment(atNs, 6)} in Quorum Lab"
     >open</a
   >`;
 }

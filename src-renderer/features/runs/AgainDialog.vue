@@ -17,7 +17,7 @@ const profileTitle = computed(
   () => runs.profiles.find(({ name }) => name === first.value?.profile)?.title ?? first.value?.profile,
 );
 const status = computed(() => {
-  if (!again.busy) return again.plan || again.problem ? '' : 'Looking at what was done…';
+  if (!again.busy) return again.plan || again.problem ? '' : 'Reading the original run…';
   return again.plan?.simulated ? 'Simulating…' : 'Starting…';
 });
 </script>
@@ -31,10 +31,11 @@ const status = computed(() => {
     @close="again.close()"
   >
     <template #description>
-      The same steps as in “{{ draft?.title }}”, at the same times, with the same seed, timers and number of
-      nodes. When it has ended, both runs are compared.
+      Repeats the steps of “{{ draft?.title }}” at the same times, with the same seed, timers and number of
+      nodes. When the new run ends, the two are compared.
       <template v-if="draft?.live"
-        >That run is stopped first: two clusters on one machine disturb each other’s timers.</template
+        >The original run is stopped first, because two clusters on one machine affect each other’s
+        timing.</template
       >
     </template>
     <form v-if="draft" class="grid gap-3" @submit.prevent="again.start()">
@@ -42,7 +43,7 @@ const status = computed(() => {
         <span class="text-t2">Protocol</span>
         <select v-model="draft.protocol" class="field" aria-describedby="again-protocol">
           <option v-for="id in PROTOCOL_IDS" :key="id" :value="id">
-            {{ READ_PROTOCOLS[id].name }}{{ id === first?.protocol ? ', as it was' : '' }}
+            {{ READ_PROTOCOLS[id].name }}{{ id === first?.protocol ? ' (unchanged)' : '' }}
           </option>
         </select>
         <span id="again-protocol" class="min-h-9 text-small text-t2">{{
@@ -53,7 +54,7 @@ const status = computed(() => {
         <label v-if="hasProfile" class="grid gap-1">
           <span class="text-t2">Profile</span>
           <select v-model="draft.profile" class="field">
-            <option value="">{{ profileTitle }}, as it was</option>
+            <option value="">{{ profileTitle }} (unchanged)</option>
             <option
               v-for="it in runs.profiles.filter(({ name }) => name !== first?.profile)"
               :key="it.name"
@@ -70,7 +71,7 @@ const status = computed(() => {
             class="field mono"
             type="number"
             min="0"
-            placeholder="as it was"
+            placeholder="unchanged"
           />
         </label>
       </div>
@@ -81,7 +82,7 @@ const status = computed(() => {
         <template v-else-if="again.plan">
           <p>
             {{ counted(again.plan.nodes, 'node') }}, seed <span class="mono">{{ again.plan.seed }}</span
-            >{{ again.plan.simulated ? ', simulated to its end at once' : '' }}.
+            >{{ again.plan.simulated ? ', simulated to the end immediately' : '' }}.
           </p>
           <p v-for="note in again.plan.notes" :key="note" class="text-t2 wrap-anywhere">{{ note }}</p>
         </template>

@@ -40,9 +40,9 @@ async function copy(): Promise<void> {
   if (!scenario.value) return;
   try {
     await navigator.clipboard.writeText(scenario.value.text);
-    announcer.announce('The scenario is copied.');
+    announcer.announce('Copied the scenario.');
   } catch {
-    error.value = 'The scenario could not be copied; mark its text and copy it.';
+    error.value = 'Could not copy the scenario. Select its text and copy it manually.';
   }
 }
 async function runAgain(): Promise<void> {
@@ -61,12 +61,12 @@ function save(): void {
 <template>
   <ModalDialog
     :open="view.byHandOpen"
-    title="Done by hand"
+    title="Command history"
     class="top-[8vh] flex max-h-[84vh] w-[min(48rem,94vw)] flex-col"
     data-testid="by-hand"
     @close="view.byHandOpen = false"
   >
-    <template #description>Every command that this run was given, in order. Press one to go there.</template>
+    <template #description>All commands applied to this run, in order. Click one to go to it.</template>
     <div class="min-h-16 flex-1 overflow-y-auto" tabindex="0" role="region" aria-label="Commands">
       <DoneByHand />
     </div>

@@ -20,7 +20,7 @@ const { copy, copied } = useClipboard();
     class="flex min-h-9 shrink-0 items-center gap-1.5 border-t border-line px-4 text-small text-t2"
     data-testid="data-folder"
   >
-    <span class="shrink-0">{{ what }} are kept in</span>
+    <span class="shrink-0">{{ what }} are stored in</span>
     <span class="mono min-w-0 truncate select-text" :title="folder">{{ folder }}</span>
     <button
       type="button"

@@ -31,11 +31,12 @@ function remove(): void {
           Delete “{{ summary?.title }}”?
         </AlertDialogTitle>
         <AlertDialogDescription class="mb-4 text-t2 break-words">
-          Its trace moves to the trash folder in
-          {{ connection.capabilities?.dataFolder ?? 'the data folder' }}, where it stays until you empty it.
+          Its trace is moved to the trash folder in
+          {{ connection.capabilities?.dataFolder ?? 'the data folder' }}, and stays there until you empty that
+          folder.
         </AlertDialogDescription>
         <div class="flex justify-end gap-2">
-          <AlertDialogCancel class="button">Keep it</AlertDialogCancel>
+          <AlertDialogCancel class="button">Cancel</AlertDialogCancel>
           <AlertDialogAction class="button button-fault" @click="remove">Delete</AlertDialogAction>
         </div>
       </AlertDialogContent>

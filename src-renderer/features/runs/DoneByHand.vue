@@ -47,7 +47,9 @@ function go(row: { id: string; atNs: number }): void {
 
 <template>
   <p v-if="error" class="text-fault">{{ error }}</p>
-  <p v-else-if="rows.length === 0" class="text-t2">Nothing yet: what you do to the cluster stands here.</p>
+  <p v-else-if="rows.length === 0" class="text-t2">
+    No commands yet. Your actions on the cluster will appear here.
+  </p>
   <ol v-else data-testid="done-by-hand">
     <li v-for="row in rows" :key="row.id">
       <button

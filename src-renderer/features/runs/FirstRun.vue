@@ -19,12 +19,12 @@ onMounted(() => {
   <div class="px-4 py-6">
     <div class="max-w-xl">
       <h2 id="home-traces" class="mb-2 text-large font-semibold">
-        Watch a cluster lose its leader, and go on
+        Watch a cluster lose its leader and recover
       </h2>
       <p id="first-run" class="mb-5 text-t2">
-        Quorum Lab runs real clusters of Raft and Paxos on this machine and records everything that they do.
-        The sample is such a recording: the leader of five nodes is killed, and the others elect a new one.
-        After that, start a cluster of your own and break it.
+        Quorum Lab runs real Raft and Paxos clusters on this machine and records everything they do. In the
+        sample recording, the leader of five nodes is killed and the others elect a new one. Watch it, then
+        start your own cluster and break it.
       </p>
       <div ref="buttons" class="mb-6 flex flex-wrap gap-2" role="group" aria-label="First steps">
         <CommandButton command="run.sample" class="button-primary" aria-describedby="first-run">

@@ -28,10 +28,10 @@ const problem = computed(() => {
   const { nodesMin, nodesMax, clientsMax } = limits.value;
   const count = nodes.value;
   if (!Number.isInteger(count) || count < nodesMin || count > nodesMax) {
-    return { field: 'nodes', text: `A cluster has ${nodesMin} to ${nodesMax} nodes.` };
+    return { field: 'nodes', text: `The number of nodes must be between ${nodesMin} and ${nodesMax}.` };
   }
   if (!Number.isInteger(clients.value) || clients.value < 0 || clients.value > clientsMax) {
-    return { field: 'clients', text: `A workload has 0 to ${clientsMax} clients.` };
+    return { field: 'clients', text: `The number of clients must be between 0 and ${clientsMax}.` };
   }
   const text = timersProblem(timers.value, !nobodyLeads(protocol.value));
   return text === null ? null : { field: 'timers', text };
@@ -88,7 +88,7 @@ function start(): void {
         />
       </label>
       <label class="grid gap-1">
-        <span class="text-t2">Clients writing</span>
+        <span class="text-t2">Writing clients</span>
         <input
           v-model.number="clients"
           class="field mono"
@@ -112,7 +112,7 @@ function start(): void {
     <label class="grid gap-1">
       <span class="text-t2">Profile</span>
       <select v-model="profile" class="field" aria-describedby="new-cluster-profile">
-        <option v-if="runs.profiles.length === 0" :value="profile">Reading the profiles…</option>
+        <option v-if="runs.profiles.length === 0" :value="profile">Loading profiles…</option>
         <option v-for="it in runs.profiles" :key="it.name" :value="it.name">{{ it.title }}</option>
       </select>
       <span id="new-cluster-profile" class="min-h-9 text-small text-t2">{{ chosen?.description }}</span>
@@ -125,7 +125,7 @@ function start(): void {
       :problem="problem?.field === 'timers' ? 'new-cluster-problem' : undefined"
     />
     <label class="grid gap-1">
-      <span class="text-t2">Name, if you like</span>
+      <span class="text-t2">Name (optional)</span>
       <input v-model="title" class="field" type="text" maxlength="120" placeholder="Untitled run" />
     </label>
     <p v-if="problem" id="new-cluster-problem" role="alert" class="text-fault">{{ problem.text }}</p>

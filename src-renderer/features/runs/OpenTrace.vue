@@ -49,7 +49,7 @@ function onChosen(): void {
       multiple
       accept=".qlab,.ndjson,.jsonl,.edn,.json,.log,.txt"
       class="hidden"
-      aria-label="A trace file"
+      aria-label="Trace file"
       tabindex="-1"
       @change="onChosen"
     />

@@ -55,7 +55,7 @@ function keepFocus(event: Event): void {
           :disabled="summary.status === 'refused'"
           @select="exchange.open(summary)"
         >
-          Hand over…
+          Export…
         </DropdownMenuItem>
         <slot name="last" />
       </DropdownMenuContent>

@@ -26,7 +26,7 @@ const BAR = 'flex min-h-7 shrink-0 items-center gap-3 border-b border-line bg-s2
   <div v-if="again.offered && ended" :class="BAR">
     <span class="min-w-0 flex-1">“{{ ended }}” has ended.</span>
     <button type="button" class="button button-primary !min-h-6" @click="again.show(again.offered)">
-      Compare both
+      Compare runs
     </button>
     <button type="button" class="button !min-h-6" @click="again.offered = null">Dismiss</button>
   </div>

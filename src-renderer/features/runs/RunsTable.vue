@@ -63,8 +63,8 @@ const STATUS: Record<RunSummary['status'], { text: string; tone: string }> = {
   live: { text: 'live', tone: 'text-ok' },
   complete: { text: 'complete', tone: 'text-t2' },
   recording: { text: 'recording', tone: 'text-t1' },
-  truncated: { text: 'cut off', tone: 'text-fault' },
-  refused: { text: 'refused', tone: 'text-fault' },
+  truncated: { text: 'truncated', tone: 'text-fault' },
+  refused: { text: 'rejected', tone: 'text-fault' },
 };
 
 async function rename(summary: RunSummary): Promise<void> {
@@ -133,8 +133,8 @@ function move(event: KeyboardEvent, by: 1 | -1): void {
               v-if="summary.status !== 'refused' && runs.runs.length > 1"
               type="checkbox"
               class="block cursor-pointer accent-(--accent) opacity-50 group-hover:opacity-100 checked:opacity-100 focus-visible:opacity-100"
-              :aria-label="`Choose ${summary.title} for comparing`"
-              title="Choose two runs to compare them"
+              :aria-label="`Select ${summary.title} for comparison`"
+              title="Select two runs to compare them"
               :checked="compare.chosen.includes(summary.runId)"
               @change="compare.choose(summary.runId, ($event.target as HTMLInputElement).checked)"
             />
@@ -146,7 +146,7 @@ function move(event: KeyboardEvent, by: 1 | -1): void {
               v-model="draft"
               type="text"
               class="field -ml-2 w-full"
-              aria-label="Name of the run"
+              aria-label="Run name"
               maxlength="120"
               @keydown.enter="save(summary)"
               @keydown.escape.stop="renaming = null"
@@ -173,7 +173,7 @@ function move(event: KeyboardEvent, by: 1 | -1): void {
                 v-if="numbers.has(summary.runId)"
                 :id="`number-${summary.runId}`"
                 class="shrink-0 text-t2"
-                title="Runs of the same name are counted in the order in which they were started"
+                title="Runs with the same name are numbered in the order in which they started"
                 >({{ numbers.get(summary.runId) }})</span
               >
             </div>
@@ -213,7 +213,7 @@ function move(event: KeyboardEvent, by: 1 | -1): void {
             <RunMenu
               :summary="summary"
               align="end"
-              :label="`More for ${summary.title}`"
+              :label="`More actions for ${summary.title}`"
               :renaming="renaming !== null"
               @rename="rename(summary)"
             >
@@ -242,7 +242,7 @@ function move(event: KeyboardEvent, by: 1 | -1): void {
       </tbody>
     </table>
     <p v-if="rows.length === 0" class="px-2 py-3 text-t2" role="status">
-      No run has all of “{{ wanted.trim() }}”.
+      No runs match “{{ wanted.trim() }}”.
     </p>
     <DeleteRunDialog v-model="deleting" />
   </div>

@@ -55,7 +55,7 @@ function onChosen(): void {
       <button
         type="button"
         class="button"
-        title="Runs a scenario of your own; or drop the file anywhere on this window"
+        title="Run your own scenario file. You can also drop it anywhere on this window."
         :disabled="library.busy !== null || connection.state === 'lost'"
         @click="field?.click()"
       >
@@ -66,7 +66,7 @@ function onChosen(): void {
         type="file"
         accept=".yaml,.yml"
         class="hidden"
-        aria-label="A scenario file"
+        aria-label="Scenario file"
         tabindex="-1"
         @change="onChosen"
       />

@@ -86,7 +86,7 @@ function useNamedThings(): ComputedRef<FoundThing[]> {
     runs.runs
       .filter(({ status, runId }) => status !== 'refused' && runId !== run.runId)
       .map(({ runId, title, startedAt }): FoundThing => {
-        const more = `of ${wallClock(startedAt)}`;
+        const more = `started ${wallClock(startedAt)}`;
         return { id: `run:${runId}`, title, kind: 'Run', more, choose: () => library.open(runId) };
       }),
   );

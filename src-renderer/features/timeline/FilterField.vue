@@ -88,7 +88,7 @@ const dispose = defineCommands([
   },
   {
     id: 'timeline.filter-clear',
-    title: 'Timeline: show everything again',
+    title: 'Timeline: clear the filter',
     group: 'View',
     keys: [],
     when: () => store.active || store.line !== '',
@@ -131,14 +131,14 @@ onUnmounted(dispose);
         type="button"
         class="button button-bare absolute top-0 right-0 text-t2"
         aria-label="Clear the filter"
-        title="Show everything again"
+        title="Clear the filter"
         @click="clear"
       >
         <X class="size-3.5" aria-hidden="true" />
       </button>
       <div v-if="offered.length > 0 || complaint" class="menu absolute top-8 left-0 w-full min-w-72">
         <p v-if="complaint" :id="errorId" class="px-2 py-1 text-fault" role="alert">{{ complaint }}</p>
-        <ul :id="listId" role="listbox" aria-label="What may be typed">
+        <ul :id="listId" role="listbox" aria-label="Suggestions">
           <li
             v-for="(completion, position) in offered"
             :id="`${listId}-${position}`"

@@ -31,7 +31,7 @@ function scroll(top: number): void {
     v-if="below.length > 0"
     type="button"
     class="button absolute right-3 bottom-1 z-20 !min-h-6 max-w-56 !px-2 text-small shadow-lg"
-    :title="`Further down: ${below.join(', ')}`"
+    :title="`Scroll down to ${below.join(', ')}`"
     @click="scroll(layout.heightPx * scale)"
   >
     <ArrowDown class="size-3 shrink-0" aria-hidden="true" />
@@ -41,7 +41,7 @@ function scroll(top: number): void {
     v-else-if="isScrolled"
     type="button"
     class="button absolute top-1 right-3 z-20 !min-h-6 !px-2 text-small shadow-lg"
-    title="Back to the ruler and the rows under it"
+    title="Scroll back to the ruler"
     @click="scroll(0)"
   >
     <ArrowUp class="size-3 shrink-0" aria-hidden="true" />

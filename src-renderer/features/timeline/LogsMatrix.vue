@@ -107,7 +107,7 @@ const dispose = defineCommands([
   {
     id: 'timeline.logs-earlier',
     get title() {
-      return `${run.words.logs}: earlier ${run.words.entries}`;
+      return `${run.words.logs}: show earlier ${run.words.entries}`;
     },
     group: 'View',
     keys: ['['],
@@ -116,7 +116,7 @@ const dispose = defineCommands([
   {
     id: 'timeline.logs-later',
     get title() {
-      return `${run.words.logs}: later ${run.words.entries}`;
+      return `${run.words.logs}: show later ${run.words.entries}`;
     },
     group: 'View',
     keys: [']'],
@@ -125,7 +125,7 @@ const dispose = defineCommands([
   {
     id: 'timeline.logs-ends',
     get title() {
-      return `${run.words.logs}: follow their ends`;
+      return `${run.words.logs}: follow the latest ${run.words.entries}`;
     },
     group: 'View',
     keys: ['\\'],
@@ -272,11 +272,11 @@ onUnmounted(dispose);
       </table>
       <p v-if="rows.length > 0 && lastIndex === 0" class="px-4 py-1 text-t3">
         <template v-if="run.coverage.logs === 'none'">This trace does not record log contents.</template>
-        <template v-else>No {{ run.words.entry }} has been {{ run.words.appended }} at this moment.</template>
+        <template v-else>No {{ run.words.entry }} has been {{ run.words.appended }} at this point.</template>
       </p>
       <p v-if="!isSlots && lastIndex > 0" class="sticky left-0 px-4 pb-1 text-small text-t2">
-        Each cell is a log entry and shows its term. Solid: known there as committed. Underlined: applied
-        last.
+        Each cell is a log entry and shows its term. Solid: the node knows it is committed. Underlined: the
+        last applied entry.
       </p>
       <SlotLegend v-if="isSlots && !timeline.asTable && lastIndex > 0" />
     </div>

@@ -8,12 +8,12 @@ export const EVENT_GROUPS: readonly { readonly name: string; readonly kinds: rea
     name: 'log',
     kinds: ['append', 'accept', 'choose', 'truncate', 'commit', 'apply', 'progress'],
   },
-  { name: 'members and transfers', kinds: ['configuration', 'transfer', 'role', 'process-spawned'] },
+  { name: 'membership and transfers', kinds: ['configuration', 'transfer', 'role', 'process-spawned'] },
   { name: 'snapshots', kinds: ['snapshot', 'compact', 'restore'] },
   { name: 'reads and leases', kinds: ['reads', 'lease'] },
   { name: 'disk', kinds: ['persist-begun', 'persist-completed'] },
   { name: 'timers', kinds: ['timer-armed', 'timer-fired'] },
-  { name: 'refusals', kinds: ['refuse', 'drop'] },
+  { name: 'rejections', kinds: ['refuse', 'drop'] },
   {
     name: 'processes and faults',
     kinds: [

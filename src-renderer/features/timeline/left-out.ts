@@ -9,7 +9,7 @@ type Crowded = TimelineData['crowded'][number];
 
 function crowdedWords(of: Crowded, { values, contest }: Words): string {
   if (of === 'heartbeats') return of;
-  return of === 'elections' ? `${contest}s' messages` : `messages with ${values}`;
+  return of === 'elections' ? `${contest} messages` : `messages with ${values}`;
 }
 
 /** Describes how the messages are drawn, for screen readers. */
@@ -19,7 +19,7 @@ export function mannerOf(
 ): string {
   const words = { entries: values, elections: `${contest}s`, heartbeats: 'heartbeats' };
   const dense = crowded.map((of) => words[of]).join(' and ');
-  return `${messages.length} messages one by one${dense === '' ? '' : `, ${dense} as density`}`;
+  return `${messages.length} messages drawn individually${dense === '' ? '' : `, ${dense} drawn as density`}`;
 }
 
 /** Describes which messages in the view are not drawn as arrows. Returns null if all of them are. */
@@ -33,11 +33,11 @@ export function leftOut(
     const { searched, drawn, total } = passing;
     if (Math.max(view.fromNs, 0) < searched.fromNs || Math.min(view.toNs, loaded.edgeNs) > searched.toNs)
       return `searched from ${formatMoment(searched.fromNs, 3)} to ${formatMoment(searched.toNs, 3)}; zoom in for the rest`;
-    return drawn < total ? `${count(drawn)} of ${count(total)} arrows drawn; zoom in for each` : null;
+    return drawn < total ? `${count(drawn)} of ${count(total)} arrows drawn; zoom in to see all` : null;
   }
   if (crowded.length === 0) return null;
   const words = crowded.map((of) => crowdedWords(of, protocol)).join(' and ');
   return arrangement === 'causal'
     ? `too many ${words} to order here; zoom in`
-    : `${words} drawn as density; zoom in for each`;
+    : `${words} drawn as density; zoom in to see arrows`;
 }

@@ -48,11 +48,11 @@ export function snapshotBlock(
   const columns = indexes.filter((index) => index <= compacted).length;
   if (columns === 0) return undefined;
   const entries = compacted === 1 ? `${words.entry} 1` : `${words.entries} 1 to ${count(compacted)}`;
-  const of = snapshot === null ? 'a snapshot' : `its snapshot of ${words.entry} ${count(snapshot)}`;
+  const of = snapshot === null ? 'a snapshot' : `its snapshot at ${words.entry} ${count(snapshot)}`;
   const span = compacted === 1 ? '1' : `1–${count(compacted)}`;
   return {
     columns,
     text: columns < 3 ? '…' : columns < 5 ? span : `${span} in a snapshot`,
-    title: `${node}: ${entries} are in the log no more; ${of} holds what they led to`,
+    title: `${node}: ${entries} ${compacted === 1 ? 'was' : 'were'} compacted into ${of}`,
   };
 }
