@@ -7,7 +7,7 @@ import RoleLegend from '../../components/RoleLegend.vue';
 import { useRunStore } from '../../stores/run.ts';
 import { BALLOT_FORMS, laneForms, TIMELINE_FORMS } from '../../wording/forms.ts';
 
-/** What the bars and the marks on the lanes mean, behind one button; in colour and form as the drawing has them. */
+/** A popover legend for the bars and markers on the lanes, in the same colours and shapes as the Timeline. */
 const run = useRunStore();
 const forms = computed(() =>
   [...(run.words.isLed ? [] : BALLOT_FORMS), ...TIMELINE_FORMS, ...laneForms(run.words)].filter(

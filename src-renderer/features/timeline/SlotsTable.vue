@@ -7,7 +7,7 @@ import { useFollowingStore } from '../following/following-store.ts';
 import type { MatrixRow } from './matrix-rows.ts';
 import { slotsInWords } from './slot-words.ts';
 
-/** The grid of slots in words: a row a slot, a column a node. */
+/** The table version of the slot grid, with one row per slot and one column per node. */
 const props = defineProps<{
   window: LogWindow;
   rows: readonly MatrixRow[];

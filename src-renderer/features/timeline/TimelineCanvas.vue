@@ -29,13 +29,13 @@ import { mannerOf } from './left-out.ts';
 import { tooltipText } from './tooltip.ts';
 
 /**
- * The drawing itself: a scene that changes with view and data, above it an overlay that changes with cursor and pointer, and the names beside
- * them, which seldom change.
+ * The Timeline drawing, on three canvases: the scene changes with the view and the data, the overlay with the
+ * cursor and the pointer, and the gutter with the row labels rarely changes.
  */
 const props = defineProps<{ data: TimelineData | null }>();
 const emit = defineEmits<{ plotWidth: [px: number] }>();
 
-/** Between two changes of what is said about the drawing. */
+/** The minimum time between updates of the accessible description. */
 const SAID_MS = 150;
 
 const scope = useTimelineScope();
@@ -59,7 +59,7 @@ const faults = computed(() =>
     (fault) => fault.toNs ?? Infinity,
   ),
 );
-/** By itself, because live answers bring new faults that need as many rows as before. */
+/** A separate computed value, so that a live update with the same row count does not recompute the layout. */
 const faultRowCount = computed(() => faults.value.reduce((rows, { row }) => Math.max(rows, row + 1), 1));
 const layout = computed(() =>
   layoutTimeline({
@@ -76,14 +76,17 @@ watch(
 
 const size = computed(() => ({ widthPx: layout.value.widthPx, heightPx: layout.value.heightPx }));
 const edgeNs = computed(() => props.data?.loaded.edgeNs ?? run.endNs);
-/** At the live edge the cursor stands where the drawing ends, and moves with it. */
+/** While following a live run, the cursor is drawn at the end of the loaded data. */
 const cursorNs = computed(() => (cursor.atEdge ? edgeNs.value : cursor.atNs));
 const clocks = computed(() => {
   const { data } = props;
   if (timeline.arrangement !== 'causal' || !data) return null;
   return logicalClocks({ nodes: run.nodes, ...data, window: data.loaded.window });
 });
-/** Where a ruler that counts from somewhere counts from; only such a one makes the scene follow the cursor. */
+/**
+ * The zero point of a relative or causal ruler. It is constant in other modes, so that moving the cursor does
+ * not redraw the scene.
+ */
 const zeroNs = computed(() =>
   clocks.value || timeline.rulerMode === 'relative' ? (timeline.originNs ?? cursorNs.value) : 0,
 );
@@ -108,10 +111,13 @@ const picture = computed(() =>
 );
 
 const names = shallowRef<readonly WrittenName[]>([]);
-/** The picture with what is known of it once it is painted: what the pointer meets. */
+/** The picture plus the label positions found while painting it, for hit testing. */
 const scene = computed(() => ({ ...picture.value, names: names.value }));
 
-/** The gutter's words: a live state comes thirty times a second, what it says here changes seldom. */
+/**
+ * The row labels. Live state arrives 30 times per second, so the gutter is redrawn only when this text
+ * changes.
+ */
 const rowWords = computed(() => ({
   ...gutterWords(moment.nodes, moment.clients, run.words),
   ...(run.coverage.clients === 'none' ? { clients: 'unknown' } : {}),
@@ -168,7 +174,7 @@ const tip = computed(() =>
     ? tooltipText(hovered.value, props.data?.buckets ?? [], timeScale.value.write, run.words, run.coverage)
     : null,
 );
-/** Beside the pointer, on the side with more room. */
+/** Positions the tooltip next to the pointer, on the side with more room. */
 const tipPlace = computed(() => {
   const at = hover.value;
   if (!at) return {};
@@ -236,7 +242,7 @@ useSurface(
 
 const viewed = (): Viewport => timeline.view;
 
-/** What is drawn, in a sentence. */
+/** The accessible name of the drawing. */
 const summary = slowly(() => {
   const write = (atNs: number): string => writeMoment(timeScale.value, atNs, nsPerPx.value);
   const { fromNs, toNs } = timeline.view;

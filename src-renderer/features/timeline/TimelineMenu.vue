@@ -17,7 +17,10 @@ import { commandKey, commandState, runCommand } from '../../commands/registry.ts
 import { useRunStore } from '../../stores/run.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
 
-/** What the Timeline can do besides, each with its key, so that nobody has to know the keys to find it. */
+/**
+ * The overflow menu of the Timeline. It lists the less common commands with their shortcuts, so that they can
+ * be discovered.
+ */
 const run = useRunStore();
 const timeline = useTimelineStore();
 
@@ -42,7 +45,7 @@ const groupsOf = ({ term, entry, contest }: ProtocolWords): readonly (readonly I
     { id: 'follow.operation', words: 'Follow a client operation…' },
   ],
 ];
-/** What makes no sense here is left out, as in the palette. */
+/** Hide the commands that do not apply here, as the command palette does. */
 const groups = computed(() =>
   groupsOf(run.words).map((group) => group.filter(({ id }) => commandState(id) !== false)),
 );

@@ -15,11 +15,14 @@ import { drawOverview } from './picture/draw-overview.ts';
 import { GUTTER_PX } from './picture/layout.ts';
 import { slowly } from './slowly.ts';
 
-/** The whole run in one strip, with the part that the lanes show; drag the part, or press elsewhere to go there. */
+/**
+ * A strip that shows the whole run and highlights the visible range. Drag the range, or click elsewhere to
+ * move it there.
+ */
 const props = defineProps<{
   faults: readonly FaultRow[];
   elections: readonly ElectionRow[];
-  /** What the drawing above leaves out. */
+  /** A note on what the Timeline above does not draw. */
   note: string | null;
 }>();
 
@@ -36,7 +39,7 @@ const palette = computed(() => makePalette(appearance.tokens, run.words));
 const density = shallowRef<readonly DensityBucket[]>([]);
 const bucketNs = ref(1);
 const plotPx = computed(() => Math.max(1, size.value.widthPx - GUTTER_PX));
-/** Live, the strip grows when its bars do, not thirty times a second. */
+/** In a live run, the strip grows only when its bars are reloaded, not 30 times per second. */
 const loadedEndNs = ref(-1);
 const shownEndNs = computed(() => (run.live && loadedEndNs.value > 0 ? loadedEndNs.value : run.endNs));
 const whole = computed(() => ({ fromNs: 0, toNs: Math.max(shownEndNs.value, 1) }));
@@ -64,7 +67,7 @@ async function load(): Promise<void> {
     bucketNs.value = endNs / buckets;
     loadedEndNs.value = endNs;
   } catch {
-    // The lanes above ask the same reader and say what is wrong; the strip keeps what it had.
+    // Keep the previous data. The main Timeline queries the same reader and reports the error.
   } finally {
     underWay = false;
   }
@@ -85,7 +88,10 @@ watch(
 watch(() => run.endNs, refresh);
 onScopeDispose(() => clearTimeout(timer));
 
-/** Where cursor and view stand in the strip, to a quarter of a pixel: finer moves, as most frames of a playback bring, change nothing in it. */
+/**
+ * The positions of the view and the cursor, rounded to a quarter pixel. Most playback frames move them less
+ * than that and need no redraw.
+ */
 const places = computed(() => {
   const { fromNs, toNs } = timeline.view;
   const perQuarterNs = spanOf(whole.value) / (plotPx.value * 4);
@@ -149,7 +155,7 @@ function onKeydown(event: KeyboardEvent): void {
   event.preventDefault();
   timeline.pan(share);
 }
-/** What the slider says. */
+/** The accessible value of the slider. */
 const said = slowly(() => {
   const { fromNs, toNs } = timeline.view;
   const percent = Math.round((100 * (fromNs + toNs)) / 2 / Math.max(run.endNs, 1));

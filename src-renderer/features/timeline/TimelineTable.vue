@@ -17,7 +17,7 @@ import { operationWords } from '../following/followed-story.ts';
 import { EVENT_GROUPS } from './event-groups.ts';
 import { endOf } from './picture/arrows.ts';
 
-/** The same stretch of the run as the drawing, as a table of events or of messages. */
+/** The table view of the Timeline: the events, messages, operations or ballots in the visible time range. */
 const run = useRunStore();
 const cursor = useCursorStore();
 const selection = useSelectionStore();
@@ -27,7 +27,7 @@ const timelineFilter = useTimelineFilterStore();
 const ROWS_MAX = 400;
 const TYPE_HEADS = { events: 'kind', messages: 'type', operations: 'call', ballots: 'ballot' } as const;
 type What = keyof typeof TYPE_HEADS;
-/** Where nobody leads ballots are what the drawing tells of. */
+/** The kind of rows. Basic Paxos starts with ballots, which are what its Timeline mainly shows. */
 const what = ref<What>(run.words.isLed ? 'events' : 'ballots');
 const choices = computed(() => [
   ...(run.words.isLed ? [] : [{ value: 'ballots', label: 'Ballots' } as const]),
@@ -50,9 +50,9 @@ const filter = computed<EventFilter>(() => {
   )?.kinds;
   return { ...timelineFilter.filter, ...(kinds && { kinds: [...kinds] }) };
 });
-/** Counts up once in a while on a live run whose edge is in view. */
+/** Changes once per second while the end of a live run is visible, to trigger a reload. */
 const edgeTick = computed(() => (run.endNs <= span.value.toNs ? Math.floor(run.endNs / 1e9) : 0));
-/** From where on a text is searched for; null: from the beginning of the stretch. */
+/** The time from which a text search continues. Null to search from the start of the range. */
 const goOnNs = ref<number | null>(null);
 watch([span, filter], () => (goOnNs.value = null));
 const events = useAsked(
@@ -68,7 +68,7 @@ const events = useAsked(
       : null,
   () => edgeTick.value,
 );
-// Nothing found yet is no answer.
+// If a partial search has found nothing yet, continue it automatically.
 watch(events.answer, (given) => {
   if (given?.goOnNs !== undefined && given.events.length === 0) goOnNs.value = given.goOnNs;
 });
@@ -148,13 +148,13 @@ const rows = computed<Row[]>(() => {
       };
     });
 });
-/** Of the filter the proposer, the ballot and a text count. */
+/** Applies the parts of the filter that are relevant to ballots: proposer, ballot and text. */
 function ballotPasses(row: BallotRow): boolean {
   const { nodes, terms, text } = timelineFilter.filter;
   if ((nodes && !nodes.includes(row.proposer)) || (terms && !terms.includes(row.ballot))) return false;
   return !text || ballotSentence(row, run.words).toLowerCase().includes(text.toLowerCase());
 }
-/** Operations know no types, terms and fates: of the filter their node and a text count. */
+/** Applies the node and text filters. Operations have no message type, term or fate. */
 function operationPasses(row: OperationRow): boolean {
   const { nodes, text } = timelineFilter.filter;
   if (nodes && (row.node === null || !nodes.includes(row.node))) return false;
@@ -167,7 +167,7 @@ function operationSentence(row: OperationRow): string {
   const at = row.index === null ? '' : `, ${run.words.entry} ${count(row.index)}`;
   return `${row.id}: ${operationWords(row)}, ${row.outcome}${took}${at}${row.error ? `: ${row.error}` : ''}`;
 }
-/** Where a search that was not through has come to. */
+/** How far an unfinished search has got. */
 const searchedNs = computed(() => {
   if (what.value === 'events') return events.answer.value?.goOnNs;
   return what.value === 'messages' ? messages.answer.value?.goOnNs : undefined;
@@ -210,7 +210,7 @@ const chosen = computed(() => {
   )?.key;
 });
 const body = ref<HTMLElement | null>(null);
-/** The one row that Tab reaches. */
+/** The only row in the tab order. */
 const stop = computed(() => chosen.value ?? rows.value[0]?.key);
 
 function go(row: Row): void {

@@ -10,9 +10,9 @@ import FilterField from './FilterField.vue';
 import MarkLegend from './MarkLegend.vue';
 import TimelineMenu from './TimelineMenu.vue';
 
-/** How the Timeline is read: in one row what is used all the time, the rest behind the menu at its end. */
+/** The Timeline toolbar. Common controls are in one row, and the rest are in the menu at its end. */
 defineProps<{
-  /** How many of how many messages pass the filter; null while nothing is filtered. */
+  /** The number of messages that match the filter, as text. Null if no filter is active. */
   passing: string | null;
 }>();
 const run = useRunStore();

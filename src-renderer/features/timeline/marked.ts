@@ -1,4 +1,4 @@
-/** The thing under the pointer and the selected one, brought out above the drawing. */
+/** Highlights the hovered and the selected item on top of the Timeline. */
 import type { Palette } from '../../drawing/palette.ts';
 import { electionEndNs, findElection, findFault } from '../../drawing/spans.ts';
 import type { SelectedItem } from '../../stores/selection.ts';
@@ -10,7 +10,7 @@ import { drawMark } from './picture/lane-marks.ts';
 import { FAULT_ROWS_MAX, SPAN_ROW_PX } from './picture/layout.ts';
 import type { TimelinePicture } from './picture/paint.ts';
 
-/** The selected thing, where the drawing shows it. */
+/** Finds the selected item in the picture. Returns undefined if it is not drawn. */
 export function selectedHit(picture: TimelinePicture, item: SelectedItem | null): Hit | undefined {
   const { data } = picture;
   if (!item || !data) return undefined;

@@ -1,4 +1,6 @@
-/** The logs of all nodes as the matrix shows them: a row a node, a cell an index. Pure. */
+/**
+ * Converts the logs of all nodes to the rows of the log matrix, with one row per node and one cell per index.
+ */
 import { RAFT_WORDS } from '../../../src-main/api/index.ts';
 import type {
   LogIndex,
@@ -14,32 +16,35 @@ import { snapshotBlock } from './log-window.ts';
 
 export interface MatrixCell {
   readonly index: LogIndex;
-  /** null: the node holds nothing there. */
+  /** The term of the entry, or null if the node has no entry at this index. */
   readonly term: Term | null;
-  /** In which the node accepted it last: its term, unless the protocol tells the two apart. */
+  /**
+   * The ballot in which the node last accepted the entry. It equals `term` unless the protocol distinguishes
+   * the two.
+   */
   readonly ballot: Term | null;
-  /** What the node held there before, and had to let go of. */
+  /** The entry that was removed from this index, if any. */
   readonly removed: RemovedEntry | null;
-  /** Nothing is there, and something behind it. */
+  /** True if this index is empty but a later one is not. */
   readonly hole: boolean;
   readonly committed: boolean;
-  /** Its value is chosen, and this node does not know. */
+  /** True if a value has been chosen here and this node does not know it yet. */
   readonly unknownHere: boolean;
-  /** The node has promised a higher ballot since it accepted what stands there. */
+  /** True if the node has promised a higher ballot since it accepted this entry. */
   readonly outbid: boolean;
-  /** The last one that is committed, and that is applied, as far as the node knows. */
+  /** True at the node's commit index and at its applied index, respectively. */
   readonly commitMark: boolean;
   readonly appliedMark: boolean;
-  /** A sentence; empty where there is nothing to say. */
+  /** The tooltip text. Empty for an ordinary empty cell. */
   readonly title: string;
 }
 
 export interface MatrixRow {
   readonly node: NodeId;
   readonly commit: LogIndex;
-  /** The highest ballot that it has promised, where the protocol tells ballots from terms. */
+  /** The highest ballot that the node has promised. Undefined for protocols without ballots. */
   readonly promise: Term | undefined;
-  /** Undefined where all entries shown are in the log itself. */
+  /** Undefined if none of the visible entries has been compacted. */
   readonly snapshot: SnapshotBlock | undefined;
   readonly cells: readonly MatrixCell[];
 }
@@ -78,12 +83,12 @@ function cellOf(
     removed: node.removed?.[at] ?? null,
     hole: term === null && index < (node.last ?? 0),
     unknownHere: chosen !== null && !committed,
-    // A chosen value stays, whatever is promised.
+    // A chosen value cannot be preempted by a later promise.
     outbid: ballot !== null && !committed && ballot < (node.promise ?? 0),
     commitMark: index === node.commit,
     appliedMark: index === node.applied,
   };
-  // Another value than the chosen one may still stand here.
+  // The node may still hold a different value from the chosen one.
   const command = chosen !== null && chosen !== term ? null : (window.commands[at] ?? null);
   return { ...cell, title: titleOf(node, cell, command, words) };
 }
@@ -119,8 +124,8 @@ function titleOf(
 }
 
 /**
- * The nearest cell that is not empty in the direction of an arrow key: `null` where there is none, undefined for any other key. Slots of Paxos may
- * be empty between others.
+ * Returns the nearest non-empty cell in the direction of an arrow key, skipping holes in Paxos logs. Returns
+ * null if there is none, and undefined for any other key.
  */
 export function cellBeside(
   key: string,
@@ -140,7 +145,9 @@ export function cellBeside(
   }
 }
 
-/** The term of what can be followed from a cell: what stands there, or what was removed from it. */
+/**
+ * Returns the term of the entry that a cell lets the user follow: its current entry, or else the removed one.
+ */
 export function entryAt({ term, removed }: Pick<MatrixCell, 'term' | 'removed'>): Term | null {
   return term ?? removed?.term ?? null;
 }

@@ -1,4 +1,4 @@
-/** What gestures on the plot do: to the view, to the cursor and to what is selected. */
+/** Maps pointer gestures on the plot to changes of the viewport, the cursor and the selection. */
 import { electionEndNs } from '../../drawing/spans.ts';
 import { spanOf } from '../../drawing/viewport.ts';
 import { endOf } from './picture/arrows.ts';
@@ -10,11 +10,11 @@ import type { TimelineScope } from './scope.ts';
 
 const ZOOM_IN = 0.25;
 
-/** `picture`: what is on the screen at the moment of the gesture. */
+/** Creates the gesture handlers. `picture` returns what is currently on screen. */
 export function gesturesOn(scope: TimelineScope, picture: () => TimelinePicture): PlotGestures {
   const { run, cursor, selection, timeline } = scope;
 
-  /** Shows what stands between two points; `factor` times as much around a point keeps that point in its place. */
+  /** Sets the viewport to the range between two x positions. */
   function lookBetween(fromX: number, toX: number): void {
     const { axis } = picture();
     timeline.look({ fromNs: axis.timeAt(fromX), toNs: axis.timeAt(toX) });
@@ -53,7 +53,10 @@ export function gesturesOn(scope: TimelineScope, picture: () => TimelinePicture)
     wheelPan: panBy,
   };
 
-  /** In the clients' row: the operation that was under way at a moment; of several the one that was called last, of none the next. */
+  /**
+   * Selects the client operation that was in flight at `atNs`. If there are several, it selects the one
+   * invoked last; if there is none, the next one.
+   */
   async function chooseOperation(atNs: number): Promise<void> {
     const fromNs = Math.floor(Math.max(atNs, 0));
     const reach = Math.ceil(spanOf(timeline.view) / 50);
@@ -82,16 +85,16 @@ export function gesturesOn(scope: TimelineScope, picture: () => TimelinePicture)
   }
 }
 
-/** Where the cursor goes when a thing is pressed at `x`. */
+/** Returns the time to move the cursor to when an item is clicked at `x`. */
 function momentOf(hit: Hit, x: number, { axis }: TimelinePicture): number {
-  // A name may be written beside the thing; pressing it leads to the beginning.
+  // A label may extend beyond its item. A click there goes to the start of the item.
   const momentIn = (fromNs: number, toNs: number | null): number => {
     const atNs = axis.timeAt(x);
     return atNs >= fromNs && atNs <= (toNs ?? Infinity) ? atNs : fromNs;
   };
   switch (hit.kind) {
     case 'message': {
-      // Near its head an arrow means its arrival, near its tail its sending.
+      // A click near the arrowhead goes to the arrival time, and one near the tail goes to the send time.
       const { arrow, message } = hit;
       const endNs = endOf(message);
       return endNs !== null && Math.abs(x - arrow.x2) <= Math.abs(x - arrow.x1) ? endNs : message.sentNs;
@@ -119,7 +122,7 @@ function momentOf(hit: Hit, x: number, { axis }: TimelinePicture): number {
   }
 }
 
-/** The stretch that a thing lasted, to be shown with a share of it on either side; undefined for what has none. */
+/** Returns the time range of an item and the margin to show around it, or undefined if it has no duration. */
 function stretchOf(hit: Hit, endNs: number): { fromNs: number; toNs: number; margin: number } | undefined {
   switch (hit.kind) {
     case 'message':

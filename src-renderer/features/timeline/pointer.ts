@@ -2,13 +2,16 @@ import { useEventListener } from '@vueuse/core';
 import { ref, shallowRef } from 'vue';
 import type { Ref, ShallowRef } from 'vue';
 
-/** What a hand does to the plot. `x` from the plot's left edge, `y` from the canvas' top, in drawing pixels. */
+/**
+ * Handlers for gestures on the plot. `x` is measured from the left edge of the plot and `y` from the top of
+ * the canvas, in drawing pixels.
+ */
 export interface PlotGestures {
   click(x: number, y: number): void;
   doubleClick(x: number, y: number): void;
-  /** The view under the hand moves by so many pixels. */
+  /** The user dragged the view by `deltaX` pixels. */
   drag(deltaX: number): void;
-  /** A stretch was chosen, with Shift held or by dragging in the ruler. */
+  /** The user selected a time range by dragging with Shift or in the ruler. */
   stretch(fromX: number, toX: number): void;
   wheelZoom(x: number, factor: number): void;
   wheelPan(deltaX: number): void;
@@ -17,14 +20,14 @@ export interface PlotGestures {
 const CLICK_PX = 4;
 const WHEEL_LINE_PX = 16;
 const ZOOM_PER_PX = 0.0022;
-/** How much more a pixel of a pinch zooms than one of a wheel. */
+/** How much faster a pinch zooms than the wheel, per pixel. */
 const PINCH = 4;
 
 function zoomFactor(wheelPx: number): number {
   return Math.exp(Math.min(Math.max(wheelPx, -400), 400) * ZOOM_PER_PX);
 }
 
-/** Turns pointer and wheel events of an element into gestures on the plot, and says where the pointer rests. */
+/** Translates an element's pointer and wheel events into plot gestures, and tracks the hover position. */
 export function usePlotPointer(
   element: Ref<HTMLElement | null>,
   place: { scale: () => number; gutterPx: () => number; rulerPx: () => number },
@@ -95,12 +98,12 @@ export function usePlotPointer(
     'wheel',
     (event) => {
       const { x } = at(event);
-      // Beside the plot the wheel scrolls the lanes, where they do not all fit.
+      // Over the gutter, let the wheel scroll the lanes.
       if (x < 0 && !event.ctrlKey) return;
       event.preventDefault();
       const unit = event.deltaMode === WheelEvent.DOM_DELTA_LINE ? WHEEL_LINE_PX : 1;
       const [dx, dy] = [event.deltaX * unit, event.deltaY * unit];
-      // A pinch on a trackpad comes as a wheel with Ctrl held, in finer steps than a wheel's.
+      // A trackpad pinch arrives as a wheel event with Ctrl held, in smaller steps.
       if (event.ctrlKey) {
         gestures.wheelZoom(Math.max(x, 0), zoomFactor(dy * PINCH));
       } else if (event.shiftKey || Math.abs(dx) > Math.abs(dy)) {

@@ -1,6 +1,6 @@
 /**
- * Says whose timeline it is. The Timeline view shows the window's own run; a view with two timelines gives each of them a run, a cursor and a
- * viewport of its own by providing a scope around it.
+ * The state that a timeline depends on. The Timeline view uses the window's open run. A view with two
+ * timelines provides a scope around each, so that each has its own run, cursor and viewport.
  */
 import { inject, provide } from 'vue';
 import type { InjectionKey } from 'vue';
@@ -30,7 +30,7 @@ import { useFollowingStore } from '../following/following-store.ts';
 
 export interface ScopedRun extends ViewedRun {
   readonly nodes: readonly NodeId[];
-  /** ISO 8601 wall clock of the run's start; null while the run is not known. */
+  /** The start of the run in ISO 8601 format, or null until the run has loaded. */
   readonly startedAt: string | null;
   readonly words: ProtocolWords;
   readonly coverage: Coverage;
@@ -48,7 +48,7 @@ export interface ScopedSelection {
   clear(): void;
 }
 
-/** A `Viewpoint` as a reactive object (`reactive(createViewpoint(…))`), with how it is to be drawn. */
+/** A reactive `Viewpoint` (`reactive(createViewpoint(…))`), together with the display options. */
 export interface ScopedTimeline {
   view: Viewport;
   readonly follow: FollowMode;
@@ -63,13 +63,15 @@ export interface ScopedTimeline {
   show(fromNs: number, toNs: number, margin?: number): void;
 }
 
-/** Every member is reactive: a store, or what `reactive` made. */
+/**
+ * The dependencies of a timeline. Every member must be reactive: a store, or an object made by `reactive`.
+ */
 export interface TimelineScope {
   readonly run: ScopedRun;
   readonly cursor: ScopedCursor;
   readonly selection: ScopedSelection;
   readonly timeline: ScopedTimeline;
-  /** The nodes as they are at the cursor, and how many clients are at work. */
+  /** The node states and the number of active clients at the cursor. */
   readonly moment: { readonly nodes: readonly NodeState[]; readonly clients: number };
   readonly following: { readonly followed: Followed | null };
   readonly filter: { readonly filter: TimelineFilter; readonly active: boolean };
@@ -81,7 +83,7 @@ export function provideTimelineScope(scope: TimelineScope): void {
   provide(SCOPE, scope);
 }
 
-/** The scope that a component above has provided, else the window's own run. */
+/** Returns the scope provided by an ancestor component, or else a scope for the window's open run. */
 export function useTimelineScope(): TimelineScope {
   return inject(SCOPE, windowScope, true);
 }

@@ -7,8 +7,8 @@ import { entriesOf } from '../../wording/messages.ts';
 import { useFollowingStore } from '../following/following-store.ts';
 
 /**
- * Says which entry somebody wants to see: that of what they have just selected, or begun to follow; null once they have selected something that
- * speaks of none, or play.
+ * Calls `wants` with the log index of the item that the user has just selected or started to follow. Calls it
+ * with null if the selection has no log entry, or when playback starts.
  */
 export function onWantedEntry(wants: (index: LogIndex | null) => void): void {
   const selection = useSelectionStore();
@@ -19,7 +19,7 @@ export function onWantedEntry(wants: (index: LogIndex | null) => void): void {
   const { answer: event, asking: asksEvent } = useAsked('event', () => idOf('event'));
   const { answer: message, asking: asksMessage } = useAsked('message', () => idOf('message'));
 
-  /** Undefined while the trace is being asked. */
+  /** Returns the log index of the selection, or undefined while it is loading. */
   function selected(): LogIndex | null | undefined {
     if (asksEvent.value || asksMessage.value) return undefined;
     if (event.value) return entryOfEvent(event.value.event);
@@ -35,7 +35,7 @@ export function onWantedEntry(wants: (index: LogIndex | null) => void): void {
   watch(
     () => following.followed?.target,
     () => {
-      // Of several that a write came to stand as, the one that counts.
+      // A retried write may have produced several entries. Prefer the committed one.
       const fates = following.followed?.fates ?? [];
       const fate = fates.find(({ isCommitted }) => isCommitted) ?? fates.at(-1);
       if (fate) wants(fate.index);

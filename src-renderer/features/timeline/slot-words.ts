@@ -1,16 +1,16 @@
-/** Slots of Paxos in words: the values that are chosen, and what each node has come to know. Pure. */
+/** Describes Paxos slots as text: the chosen values, and what each node knows about them. */
 import type { LogIndex, LogWindow, NodeId, ProtocolWords, Term } from '../../../src-main/api/index.ts';
 import { withoutFilling } from '../../wording/values.ts';
 import type { MatrixCell, MatrixRow } from './matrix-rows.ts';
 
 export interface ChosenValue {
-  /** A word for a narrow column: what was written, else the call. */
+  /** A short form for a narrow column: the written value, or else the name of the operation. */
   readonly short: string;
-  /** `put lamp on`. */
+  /** The full command, such as `put lamp on`. */
   readonly whole: string;
 }
 
-/** The value that is chosen at a position; undefined while none is, or while nobody tells which. */
+/** Returns the value chosen at a position, or undefined if none is chosen or the trace does not record it. */
 export function chosenValue({ chosen, commands }: LogWindow, at: number): ChosenValue | undefined {
   const whole = commands[at];
   if (!chosen?.[at] || whole === undefined || whole === null) return undefined;
@@ -21,14 +21,16 @@ export function chosenValue({ chosen, commands }: LogWindow, at: number): Chosen
 
 export interface SlotInWords {
   readonly index: LogIndex;
-  /** The value chosen there. */
+  /** The value chosen in this slot. */
   readonly value: string;
-  /** The ballot in which the followed value was first proposed; null where no node holds one. */
+  /**
+   * The ballot in which the slot's value was first proposed, for following it. Null if no node holds a value.
+   */
   readonly term: Term | null;
   readonly nodes: readonly { readonly node: NodeId; readonly text: string }[];
 }
 
-/** A row a slot, newest first: what the marks of the grid say. */
+/** Returns a text version of the slot grid, with one row per slot, newest first. */
 export function slotsInWords(
   window: LogWindow,
   rows: readonly MatrixRow[],

@@ -2,8 +2,9 @@ import { onScopeDispose, shallowRef, watch } from 'vue';
 import type { ShallowRef } from 'vue';
 
 /**
- * What a value is, at most once in so many milliseconds and in the end always the newest: for words about something that moves with every
- * frame. One timer runs at a time; to set a new one in each frame would cost more than the words.
+ * Returns a ref that follows `newest` at most once per `everyMs` and always ends on the latest value. It is
+ * meant for text about values that change every frame. It keeps one timer running, because resetting a timer
+ * in every frame would cost more than updating the text.
  */
 export function slowly<T>(newest: () => T, everyMs: number): Readonly<ShallowRef<T>> {
   const shown = shallowRef(newest());

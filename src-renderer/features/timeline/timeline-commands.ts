@@ -10,7 +10,7 @@ import { useTimelineStore } from '../../stores/timeline.ts';
 const ZOOM_IN = 0.6;
 const PAN_SHARE = 0.25;
 
-/** What the Timeline alone can do; playing and stepping belong to every view. */
+/** Returns the commands that are specific to the Timeline. Playback and stepping are shared by all views. */
 export function timelineCommands(toggleLogs: () => void): CommandDefinition[] {
   const run = useRunStore();
   const cursor = useCursorStore();
@@ -26,7 +26,7 @@ export function timelineCommands(toggleLogs: () => void): CommandDefinition[] {
     run: action,
   });
 
-  /** Shows the selected thing as large as it goes; without one, a thousandth of the run around the cursor. */
+  /** Zooms to the selected item, or to a thousandth of the run around the cursor if nothing is selected. */
   async function frameSelected(): Promise<void> {
     const item = selection.item;
     if (item?.kind === 'message') {
@@ -55,7 +55,7 @@ export function timelineCommands(toggleLogs: () => void): CommandDefinition[] {
     return found?.course;
   }
 
-  /** The selected ballot, else the one that ended last before the cursor. */
+  /** Replays the selected ballot, or else the last one that ended before the cursor. */
   async function replayBallot(): Promise<void> {
     const item = selection.item;
     const before = { atNs: cursor.atNs + 1, direction: 'previous', kind: 'election' } as const;
@@ -65,7 +65,7 @@ export function timelineCommands(toggleLogs: () => void): CommandDefinition[] {
     if (row) timeline.replayBallot(row);
   }
 
-  /** The election under the cursor, else the last one before it. */
+  /** Replays the selected election, or else the last one that started before the cursor. */
   async function replay(): Promise<void> {
     if (!run.words.isLed) {
       await replayBallot();

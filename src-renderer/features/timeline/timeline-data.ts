@@ -7,14 +7,15 @@ import type { RunFacts, TimelineData } from './picture/look.ts';
 import { askFacts, askTimeline } from './picture/look.ts';
 import type { TimelineScope } from './scope.ts';
 
-/** Between two looks at a growing recording. */
+/** The minimum time between two loads of a growing recording. */
 const LIVE_MS = 400;
-/** So many looks are kept, the newest first: a few zooms back, a few pans back. */
+/** The number of loaded ranges that are cached, enough to zoom or pan back a few steps. */
 const HELD_MAX = 10;
 
 /**
- * Asks the trace for what the view needs. One look is under way at a time, and what is wished meanwhile is one wish: that for the newest
- * view. An answer is drawn if nothing held fits the view better, never because it came last.
+ * Loads the trace data for the current view. Only one load is in flight at a time, and requests made
+ * meanwhile are merged into one for the latest view. The cached data that best fits the view is drawn, which
+ * is not necessarily the most recent response.
  */
 export function useTimelineData(
   scope: TimelineScope,
@@ -33,7 +34,7 @@ export function useTimelineData(
   let underWay = false;
   let lastMs = -Infinity;
   let ended = false;
-  /** Counts up when what is held answers another question than is asked now. */
+  /** Incremented whenever the cache is invalidated, so that outdated responses are ignored. */
   let question = 0;
 
   function wish(afterMs: number): void {
@@ -69,7 +70,8 @@ export function useTimelineData(
         filter: filter.active ? filter.filter : undefined,
       });
       if (ended || asked !== question) return;
-      // The view moves only together with what it shows, and only while nobody moved it meanwhile.
+      // When following, move the view together with its new data, unless the user has moved it in the
+      // meantime.
       if (timeline.follow !== 'none' && timeline.view === before) timeline.view = view;
       keep(answer);
       error.value = null;
@@ -81,7 +83,7 @@ export function useTimelineData(
     }
   }
 
-  /** What was loaded of a shorter recording is worth keeping only where the recording has not grown since. */
+  /** Caches a response. Drops older entries that reached the end of the recording if it has grown since. */
   function keep(answer: TimelineData): void {
     const settled = held.filter(
       ({ loaded }) => loaded.edgeNs === answer.loaded.edgeNs || loaded.window.toNs < loaded.edgeNs,
@@ -90,7 +92,10 @@ export function useTimelineData(
     choose();
   }
 
-  /** Wishes for a look if one is due: at once, but not at every step of a growing recording. */
+  /**
+   * Schedules a load if one is needed: immediately, or throttled if the only change is that the recording has
+   * grown.
+   */
   function ask(): void {
     if (ended || underWay || timer !== undefined) return;
     const view = timeline.viewAt(run.endNs);

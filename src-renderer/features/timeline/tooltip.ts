@@ -1,4 +1,4 @@
-/** What the pointer is told about the thing under it: a title and a few facts. */
+/** Builds the tooltip for the item under the pointer: a title and a few lines of detail. */
 import { FULL_COVERAGE, RAFT_WORDS } from '../../../src-main/api/index.ts';
 import type { Coverage, OperationBucket, ProtocolWords } from '../../../src-main/api/index.ts';
 import { electionTitle, interruptionTitle } from '../../drawing/spans.ts';
@@ -16,7 +16,7 @@ export interface TooltipText {
   readonly lines: readonly string[];
 }
 
-/** `write`: how the ruler reads moments. */
+/** Returns the tooltip for an item, or null if it has none. `write` formats timestamps as the ruler does. */
 export function tooltipText(
   hit: Hit,
   buckets: readonly OperationBucket[],

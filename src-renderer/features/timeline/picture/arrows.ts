@@ -1,4 +1,4 @@
-/** Messages as arrows from where they were sent to where they ended, and which of them is under the pointer. */
+/** Lays out messages as arrows from their send time to their end, and hit-tests them. */
 import { messageForm, type MessageMark, type MessageRow } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';
 import type { TimelineLayout } from './layout.ts';
@@ -12,15 +12,21 @@ export interface MessageArrow {
   readonly y1: number;
   readonly x2: number;
   readonly y2: number;
-  /** arrow: taken in by the receiver; cross: ended without that; open: under way at the end of the recording. */
+  /**
+   * `arrow` if the message was delivered, `cross` if it ended without delivery, and `open` if it was still in
+   * flight when the recording ended.
+   */
   readonly end: 'arrow' | 'cross' | 'open';
 }
 
-/** How far a copy gets that never left its sender's side, and how much of the way one that nobody saw arrive. */
+/**
+ * How far an arrow is drawn for a message dropped by its sender (in pixels), and for one that never arrived
+ * (as a fraction of the way).
+ */
 const DROPPED_PX = 26;
 const LOST_SHARE = 0.85;
 const FLIGHT_NS_DEFAULT = 100_000;
-/** A lost message leans at least so far, or it would be taken for a tick. */
+/** The minimum slant of a lost message, so that it is not mistaken for a grid line. */
 const LEAN_PX_MIN = 4;
 
 export function styleOf({ type, entries }: MessageRow): MessageStyle {
@@ -28,12 +34,12 @@ export function styleOf({ type, entries }: MessageRow): MessageStyle {
   return mark === 'entries' && entries === 0 ? 'heartbeat' : mark;
 }
 
-/** When a message ended, as far as the trace can tell: taken in, else arrived, else not known. */
+/** Returns when a message was delivered, or else when it arrived. Returns null if neither was recorded. */
 export function endOf(row: MessageRow): number | null {
   return row.deliveredNs ?? row.arrivedNs;
 }
 
-/** The median flight of the messages that arrived, for drawing those that did not. */
+/** Returns the median transit time of the messages that arrived. It is used to draw those that did not. */
 export function usualFlightNs(rows: readonly MessageRow[]): number {
   const flights: number[] = [];
   for (const row of rows) {
@@ -44,7 +50,10 @@ export function usualFlightNs(rows: readonly MessageRow[]): number {
   return flights[flights.length >> 1] ?? FLIGHT_NS_DEFAULT;
 }
 
-/** `flightNs`: how long a message that did not arrive is drawn to have been under way. */
+/**
+ * Lays out the arrows of the visible messages. `flightNs` is the transit time assumed for a message that did
+ * not arrive.
+ */
 export function messageArrows(
   rows: readonly MessageRow[],
   layout: TimelineLayout,
@@ -79,7 +88,10 @@ function shareOfWay(row: MessageRow, wayPx: number): number {
   return row.fate === 'dropped' ? Math.min(1, DROPPED_PX / Math.max(wayPx, 1)) : LOST_SHARE;
 }
 
-/** The arrow nearest to a point, if one is within `reachPx`; of equally near ones the more telling type. */
+/**
+ * Returns the nearest arrow within `reachPx` of a point. Heartbeats and append replies have lower priority
+ * than other messages.
+ */
 export function hitArrow(
   arrows: readonly MessageArrow[],
   x: number,

@@ -1,6 +1,7 @@
 /**
- * Ballots in their proposers' lanes, where nobody leads. Those too narrow to be told apart are folded into runs, and of thousands only counts come from the
- * trace; so there is never more to draw than the plot has pixels. Pure.
+ * Lays out basic Paxos ballots in their proposers' lanes. Ballots too narrow to tell apart are merged into
+ * runs, and when there are thousands, the trace supplies only counts. So the number of shapes never exceeds
+ * the number of pixels.
  */
 import type { BallotCrowd, BallotRow, NodeId } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';
@@ -9,16 +10,16 @@ import type { LaneRow, TimelineLayout } from './layout.ts';
 export interface PlacedBallot {
   readonly row: BallotRow;
   readonly lane: LaneRow;
-  /** Pixels from the plot's left edge; they may lie outside of it. */
+  /** The start and end in pixels from the left edge of the plot. They may be outside the plot. */
   readonly x: number;
   readonly endX: number;
-  /** Where its proposal begins; `endX` where there was none. */
+  /** Where the proposal phase starts. Equals `endX` if nothing was proposed. */
   readonly proposedX: number;
-  /** How far its proposer's pause reaches after it; `endX` without one. */
+  /** Where the proposer's backoff after this ballot ends. Equals `endX` if there was none. */
   readonly pauseX: number;
 }
 
-/** Neighbours that are drawn as one. */
+/** Adjacent narrow ballots that are drawn as one block. */
 export interface BallotRun {
   readonly lane: LaneRow;
   readonly fromNs: number;
@@ -33,7 +34,7 @@ export interface BallotRun {
 interface BallotColumn {
   readonly x: number;
   readonly width: number;
-  /** Of those that ended there, from 0 to 1. */
+  /** The fraction of the ballots ending in this column that were preempted, from 0 to 1. */
   readonly outbidShare: number;
 }
 
@@ -42,9 +43,9 @@ export interface PlacedBallots {
   readonly runs: readonly BallotRun[];
 }
 
-/** Narrower ones cannot show how they ended. */
+/** The minimum width of a ballot that is drawn individually. A narrower box could not show its outcome. */
 const SINGLE_PX_MIN = 9;
-/** Ballots further apart are no run. */
+/** The maximum gap between two ballots of the same run. */
 const GAP_PX_MAX = 4;
 
 export const NO_BALLOTS: PlacedBallots = { single: [], runs: [] };
@@ -106,7 +107,10 @@ function narrowOf({ row, x, endX }: PlacedBallot): Narrow {
   return { fromNs: begunNs, toNs: endedNs ?? begunNs, x, endX, ...counts };
 }
 
-/** @param narrow in order of time */
+/**
+ * Groups narrow ballots into runs.
+ * @param narrow The ballots, in time order.
+ */
 function runsOf(narrow: readonly Narrow[], lane: LaneRow, plotPx: number): BallotRun[] {
   const runs: Narrow[][] = [];
   let endX = -Infinity;
@@ -135,7 +139,7 @@ function runsOf(narrow: readonly Narrow[], lane: LaneRow, plotPx: number): Ballo
   });
 }
 
-/** What falls on one pixel is one column. */
+/** Merges the ballots that fall on the same pixel into one column. */
 function columnsOf(members: readonly Narrow[]): BallotColumn[] {
   const columns: { x: number; endX: number; chosen: number; outbid: number }[] = [];
   for (const { x, endX, chosen, outbid } of members) {
@@ -166,7 +170,7 @@ export function ballotBox({ lane, x, endX }: PlacedBallot): {
   return { x, y: lane.centerPx - lane.leaderPx / 2, width: endX - x - 1, height: lane.leaderPx };
 }
 
-/** The ballot or the run under a point, pixels from the plot's left edge and the canvas' top. */
+/** Returns the ballot or run at `x` (pixels from the left edge of the plot) on a node's lane. */
 export function ballotAt(
   { single, runs }: PlacedBallots,
   node: NodeId,

@@ -1,35 +1,35 @@
 /**
- * What a timeline holds of a trace: windows three viewports wide, each at the zoom that it was asked for, so that a pan has something to
- * show before the answer comes and a zoom back shows at once. Pure.
+ * Decides which time ranges a timeline loads and caches. Each range is three viewports wide at one zoom
+ * level, so that panning has data to show before the next response, and zooming back is instant.
  */
 import { STEPS_NS } from '../../../drawing/ticks.ts';
 import type { Viewport } from '../../../drawing/viewport.ts';
 import { spanOf } from '../../../drawing/viewport.ts';
 
-/** What a look at the trace covered. */
+/** The time range and resolution of one load. */
 export interface LoadedFor {
-  /** Three viewports wide where the recording is; begins and ends between columns. */
+  /** Three viewports wide, clipped to the recording and aligned to column boundaries. */
   readonly window: Viewport;
-  /** How much time a column of it has: a round number, so that columns keep still while the view moves. */
+  /** The duration of one column. It is a round number, so that columns stay fixed while the view moves. */
   readonly columnNs: number;
-  /** How far the recording had come. */
+  /** The end of the recording at the time of the load. */
   readonly edgeNs: number;
 }
 
-/** A column is so many pixels wide, or up to two and a half times that. */
+/** The minimum column width in pixels. Rounding can make a column up to 2.5 times as wide. */
 const COLUMN_PX_MIN = 1.5;
 const COLUMNS_MAX = 1_990;
-/** A pan asks for more when less than this share of a viewport is left beside the view. */
+/** Panning loads more data when less than this fraction of a viewport remains loaded beside the view. */
 const MARGIN = 0.35;
 
-/** The round width of a column at this zoom. */
+/** Returns the round column duration for the current zoom level. */
 export function columnFor(view: Viewport, plotPx: number): number {
   const span = spanOf(view);
   const least = Math.max((span / Math.max(plotPx, 1)) * COLUMN_PX_MIN, (span * 3.1) / COLUMNS_MAX, 1);
   return STEPS_NS.find((step) => step >= least) ?? Math.ceil(least / 86_400e9) * 86_400e9;
 }
 
-/** The window to ask for around a view: whole columns, within the recording. */
+/** Returns the range to load around a view, in whole columns and within the recording. */
 export function wantedWindow(
   view: Viewport,
   columnNs: number,
@@ -43,19 +43,19 @@ export function wantedWindow(
   return { fromNs, toNs: fromNs + buckets * columnNs, buckets };
 }
 
-/** Whether all that the recording has of the view was loaded. */
+/** Returns true if the loaded range contains the entire recorded part of the view. */
 export function covers(loaded: LoadedFor, view: Viewport, edgeNs: number): boolean {
   const toNs = Math.min(view.toNs, edgeNs);
   if (Math.max(view.fromNs, 0) < loaded.window.fromNs) return false;
   return toNs <= loaded.window.toNs && toNs <= Math.max(loaded.edgeNs, loaded.window.fromNs);
 }
 
-/** Whether this is what the view should show: all of it, at its zoom. */
+/** Returns true if the loaded range covers the view and has the right resolution for it. */
 export function isRight(loaded: LoadedFor, view: Viewport, plotPx: number, edgeNs: number): boolean {
   return loaded.columnNs === columnFor(view, plotPx) && covers(loaded, view, edgeNs);
 }
 
-/** Whether another look at the trace is due: the loaded is not right, or soon will not be. */
+/** Returns true if a new load is needed, because the loaded range does not fit the view or soon will not. */
 export function isStale(loaded: LoadedFor | null, view: Viewport, plotPx: number, edgeNs: number): boolean {
   if (!loaded || !isRight(loaded, view, plotPx, edgeNs)) return true;
   const margin = spanOf(view) * MARGIN;
@@ -63,7 +63,7 @@ export function isStale(loaded: LoadedFor | null, view: Viewport, plotPx: number
   return !covers(loaded, wider, edgeNs) && edgeNs <= loaded.edgeNs;
 }
 
-/** How well something loaded stands in for what a view should show; larger is better. */
+/** Scores how well a loaded range can be used to draw a view. Higher is better. */
 function fitness(loaded: LoadedFor, view: Viewport, plotPx: number, edgeNs: number): number {
   const zoom = Math.abs(Math.log(loaded.columnNs / columnFor(view, plotPx)));
   const fromNs = Math.max(view.fromNs, loaded.window.fromNs);
@@ -72,7 +72,7 @@ function fitness(loaded: LoadedFor, view: Viewport, plotPx: number, edgeNs: numb
   return (covers(loaded, view, edgeNs) ? 1 : share * 0.8) - zoom * 0.1;
 }
 
-/** The part of all that is held from which the view is best drawn. */
+/** Returns the cached entry that best fits the view, or null if the cache is empty. */
 export function bestFor<T extends { readonly loaded: LoadedFor }>(
   held: readonly T[],
   view: Viewport,
@@ -88,7 +88,7 @@ export function bestFor<T extends { readonly loaded: LoadedFor }>(
   return best;
 }
 
-/** How many messages a drawing of this width can tell apart. */
+/** Returns the maximum number of arrows that remain distinguishable in a plot of this width. */
 export function messageLimit(plotPx: number): number {
   return Math.min(Math.max(Math.round(plotPx * 0.4), 200), 1_200);
 }
