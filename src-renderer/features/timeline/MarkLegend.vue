@@ -18,15 +18,11 @@ const forms = computed(() =>
 
 <template>
   <PopoverRoot>
-    <PopoverTrigger
-      class="button button-bare shrink-0"
-      title="What the forms on the lanes mean"
-      aria-label="What the forms on the lanes mean"
-    >
+    <PopoverTrigger class="button button-bare shrink-0" title="Legend" aria-label="Legend">
       <Shapes class="size-4" :stroke-width="1.5" aria-hidden="true" />
     </PopoverTrigger>
     <PopoverPortal>
-      <PopoverContent class="menu !p-3" align="end" :side-offset="6" aria-label="Forms on the lanes">
+      <PopoverContent class="menu !p-3" align="end" :side-offset="6" aria-label="Timeline symbols">
         <RoleLegend class="mb-3 flex-col !items-start !gap-2" />
         <ul class="grid gap-2 text-t2">
           <li v-for="form in forms" :key="form.word" class="flex items-center gap-2" :title="form.means">

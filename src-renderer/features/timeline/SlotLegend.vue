@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { SLOT_FORMS } from '../../wording/forms.ts';
 
-/** A legend of the marks of slots, drawn as in the grid. */
+/** The legend of the slot grid, with the same markers as the grid. */
 </script>
 
 <template>
   <ul
     class="sticky left-0 flex flex-wrap items-center gap-x-3 gap-y-0.5 bg-s0 px-4 py-0.5 text-xs text-t2 @min-[50rem]:bottom-0"
-    aria-label="Marks of the slots"
+    aria-label="Slot legend"
   >
     <li class="whitespace-nowrap"><span class="mono" aria-hidden="true">≥</span> promised</li>
     <li

@@ -20,7 +20,7 @@ const slots = computed(() => slotsInWords(props.window, props.rows, props.indexe
 </script>
 
 <template>
-  <table class="table-plain" aria-label="Slots in words">
+  <table class="table-plain" aria-label="Slots as a table">
     <thead class="sticky top-0 bg-s0">
       <tr>
         <th scope="col" class="text-right">slot</th>

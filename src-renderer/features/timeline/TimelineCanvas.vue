@@ -247,7 +247,7 @@ const summary = slowly(() => {
   const write = (atNs: number): string => writeMoment(timeScale.value, atNs, nsPerPx.value);
   const { fromNs, toNs } = timeline.view;
   const how = clocks.value ? ' in causal order' : '';
-  return `Timeline${how} from ${write(fromNs)} to ${write(toNs)}, ${run.nodes.length} lanes. The same as a table: press T.`;
+  return `Timeline${how} from ${write(fromNs)} to ${write(toNs)}, ${run.nodes.length} lanes. Press T for a table view.`;
 }, SAID_MS);
 const manner = computed(() => (props.data ? mannerOf(props.data, run.words) : undefined));
 </script>
@@ -291,7 +291,7 @@ const manner = computed(() => (props.data ? mannerOf(props.data, run.words) : un
       </div>
       <BookmarkFlags
         v-if="!clocks"
-        :stretch="viewed"
+        :range="viewed"
         :left-px="layout.gutterPx * scale"
         :width-px="layout.plotPx * scale"
         :top-px="layout.bookmarksPx * scale"

@@ -32,13 +32,13 @@ const groupsOf = ({ term, entry, contest }: ProtocolWords): readonly (readonly I
   [
     { id: 'playback.next-election', words: `Next ${contest}` },
     { id: 'playback.next-fault', words: 'Next fault' },
-    { id: 'playback.next-term', words: `Next change of ${term}` },
+    { id: 'playback.next-term', words: `Next ${term} change` },
     { id: 'playback.next-finding', words: 'Next finding' },
   ],
   [
-    { id: 'timeline.frame', words: 'Zoom to what is selected' },
-    { id: 'timeline.replay', words: `Replay the ${contest}, slowly` },
-    { id: 'timeline.zero', words: 'Count from the cursor' },
+    { id: 'timeline.frame', words: 'Zoom to selection' },
+    { id: 'timeline.replay', words: `Replay the ${contest} in slow motion` },
+    { id: 'timeline.zero', words: 'Pin ruler zero at the cursor' },
   ],
   [
     { id: 'follow.entry', words: entry === 'entry' ? 'Follow a log entry…' : `Follow a ${entry}…` },
@@ -57,7 +57,7 @@ const keyOf = (id: string): string | undefined => {
 
 <template>
   <DropdownMenuRoot>
-    <DropdownMenuTrigger class="button button-bare" title="More" aria-label="More of the Timeline">
+    <DropdownMenuTrigger class="button button-bare" title="More" aria-label="More Timeline actions">
       <Ellipsis class="size-4" :stroke-width="1.5" aria-hidden="true" />
     </DropdownMenuTrigger>
     <DropdownMenuPortal>

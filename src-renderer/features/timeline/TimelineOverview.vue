@@ -171,7 +171,7 @@ const said = slowly(() => {
     <div
       role="slider"
       tabindex="0"
-      aria-label="Part of the run that is shown"
+      aria-label="Visible time range"
       aria-valuemin="0"
       aria-valuemax="100"
       :aria-valuenow="said.percent"
@@ -181,12 +181,7 @@ const said = slowly(() => {
     >
       <canvas ref="canvas" class="h-full w-full cursor-ew-resize touch-none" />
     </div>
-    <BookmarkFlags
-      :stretch="() => whole"
-      :left-px="GUTTER_PX * scale"
-      :width-px="plotPx * scale"
-      :top-px="0"
-    />
+    <BookmarkFlags :range="() => whole" :left-px="GUTTER_PX * scale" :width-px="plotPx * scale" :top-px="0" />
     <p
       class="pointer-events-none absolute right-20 bottom-0 left-36 truncate text-center text-t3"
       role="status"

@@ -137,13 +137,13 @@ const rows = computed<Row[]>(() => {
       const endNs = endOf(row);
       const took = endNs === null ? '' : ` after ${formatDuration(endNs - row.sentNs)}`;
       const entries = row.entries > 0 ? `, ${counted(row.entries, run.words.entry, run.words.entries)}` : '';
-      const granted = row.granted === null ? '' : row.granted ? ', granted' : ', refused';
+      const granted = row.granted === null ? '' : row.granted ? ', granted' : ', rejected';
       return {
         key: row.id,
         atNs: row.sentNs,
         where: `${row.from} → ${row.to}`,
         kind: row.type,
-        words: `${run.words.named(row.term)}${entries}${granted}, ${row.fate}${took}${row.reason ? `: ${row.reason}` : ''}`,
+        words: `${run.words.named(row.term)}${entries}${granted}, ${describeFate(row.fate)}${took}${row.reason ? `: ${row.reason}` : ''}`,
         message: row.id,
       };
     });
@@ -193,11 +193,11 @@ const shownText = computed(() => {
   const shown = count(rows.value.length);
   const all = what.value === 'messages' ? messages.answer.value?.all : undefined;
   const passing =
-    (all === undefined ? '' : ` that pass, of ${count(all)}`) +
+    (all === undefined ? '' : ` matching (${count(all)} in total)`) +
     (what.value === 'events' && goOnNs.value !== null ? ` from ${formatMoment(goOnNs.value, 3)}` : '') +
     (searchedNs.value === undefined ? '' : ` up to ${formatMoment(searchedNs.value, 3)}`);
   return received < total.value
-    ? `${shown} of ${count(total.value)}${passing}; zoom in for all`
+    ? `${shown} of ${count(total.value)}${passing}; zoom in to see all`
     : `${shown} ${what.value}${passing}`;
 });
 
@@ -246,7 +246,7 @@ watch(chosen, async () => {
   <div class="flex h-full min-h-0 flex-col bg-s0">
     <div class="flex min-h-9 flex-wrap items-center gap-x-3 gap-y-1 border-b border-line px-3 py-1">
       <ChoiceRow v-model="what" label="Rows" :choices="choices" />
-      <select v-if="what === 'events'" v-model="group" class="field" aria-label="Only this kind">
+      <select v-if="what === 'events'" v-model="group" class="field" aria-label="Event kind">
         <option value="">all kinds</option>
         <option v-for="choice in EVENT_GROUPS" :key="choice.name" :value="choice.name">
           {{ choice.name === 'elections' && !run.words.isLed ? 'ballots' : choice.name }}
@@ -259,18 +259,18 @@ watch(chosen, async () => {
         class="button"
         @click="goOnNs = searchedNs"
       >
-        Search on
+        Continue search
       </button>
     </div>
     <p v-if="error" class="px-3.5 py-2 text-fault">{{ error }}</p>
     <div class="min-h-0 flex-1 overflow-auto">
-      <table class="table-plain" role="grid" :aria-label="`${what} of the shown stretch`">
+      <table class="table-plain" role="grid" :aria-label="`${what} in the visible time range`">
         <thead class="sticky top-0 bg-s0">
           <tr>
             <th scope="col" class="w-32 text-right">time</th>
-            <th scope="col" class="w-24">{{ what === 'messages' ? 'link' : 'where' }}</th>
+            <th scope="col" class="w-24">{{ what === 'messages' ? 'link' : 'source' }}</th>
             <th scope="col" class="w-40">{{ TYPE_HEADS[what] }}</th>
-            <th scope="col">what</th>
+            <th scope="col">description</th>
           </tr>
         </thead>
         <tbody ref="body">
@@ -292,8 +292,8 @@ watch(chosen, async () => {
         </tbody>
       </table>
       <p v-if="rows.length === 0 && searchedNs === undefined" class="px-3.5 py-3 text-t2">
-        Nothing {{ goOnNs === null ? 'in this stretch' : `from ${formatMoment(goOnNs, 3)} on` }} matches. Zoom
-        out (−) or clear the filter.
+        No matches {{ goOnNs === null ? 'in this time range' : `after ${formatMoment(goOnNs, 3)}` }}. Zoom out
+        (−) or clear the filter.
       </p>
     </div>
   </div>

@@ -56,12 +56,12 @@ const hasRoomForLegend = useRoomForLegend();
       <ChevronsLeftRight v-bind="ICON" />
     </CommandButton>
     <CommandButton v-if="run.live && timeline.follow !== 'edge'" command="timeline.follow" class="ml-1.5"
-      >Follow</CommandButton
+      >Follow live</CommandButton
     >
     <span class="mx-1.5 h-4 w-px bg-line" aria-hidden="true"></span>
     <CommandButton
       command="timeline.table"
-      label="As a table"
+      label="Show as table"
       hide-key
       class="button-bare"
       :class="timeline.asTable ? '!bg-s3' : ''"

@@ -103,19 +103,19 @@ function titleOf(
   const before =
     removed === null
       ? ''
-      : `one of ${words.named(removed.term)} was removed from here at ${formatMoment(removed.atNs, 3)}`;
+      : `an entry from ${words.named(removed.term)} was removed at ${formatMoment(removed.atNs, 3)}`;
   const place = `${node.node}, ${words.entry} ${index}`;
   if (term === null || ballot === null) {
     if (before !== '') return `${place}: ${before}`;
-    const what = cell.hole ? 'a hole, nothing is there yet' : 'nothing is there yet';
-    if (unknownHere) return `${place}: ${what}, though a value is ${words.committed}`;
+    const what = cell.hole ? 'a hole, still empty' : 'still empty';
+    if (unknownHere) return `${place}: ${what}, although a value is already ${words.committed}`;
     return cell.hole ? `${place}: ${what}` : '';
   }
   const says = command === null ? '' : `: ${command}`;
   const state = committed ? words.committed : words.notCommitted(index <= node.durable);
   const more = [
-    unknownHere ? ' though it is' : '',
-    outbid ? `, ${words.number(node.promise ?? 0)} promised since` : '',
+    unknownHere ? ` by this node, although a value is already ${words.committed}` : '',
+    outbid ? `, has since promised ${words.number(node.promise ?? 0)}` : '',
     index <= node.applied ? ', applied' : '',
   ].join('');
   const first = ballot === term ? '' : `, first proposed in ${words.number(term)}`;

@@ -65,8 +65,8 @@ function cellInWords(cell: MatrixCell | undefined, promise: Term | undefined, wo
     ballot === null
       ? 'nothing'
       : `${committed ? words.committed : words.appended} in ${words.number(ballot)}`,
-    unknownHere ? `does not know that one is ${words.committed}` : '',
-    outbid && promise !== undefined ? `${words.number(promise)} promised since` : '',
+    unknownHere ? `does not know that a value is ${words.committed}` : '',
+    outbid && promise !== undefined ? `has since promised ${words.number(promise)}` : '',
   ];
   return parts.filter((part) => part !== '').join('; ');
 }

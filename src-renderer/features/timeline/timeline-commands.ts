@@ -84,40 +84,35 @@ export function timelineCommands(toggleLogs: () => void): CommandDefinition[] {
     command('zoom-in', 'zoom in', ['+', '='], () => timeline.zoom(ZOOM_IN)),
     command('zoom-out', 'zoom out', ['-'], () => timeline.zoom(1 / ZOOM_IN)),
     command('fit', 'show the whole run', ['0'], () => timeline.fit()),
-    command('pan-earlier', 'look earlier', ['A'], () => timeline.pan(-PAN_SHARE)),
-    command('pan-later', 'look later', ['D'], () => timeline.pan(PAN_SHARE)),
-    command('frame', 'zoom to what is selected', ['Z'], frameSelected),
+    command('pan-earlier', 'pan left', ['A'], () => timeline.pan(-PAN_SHARE)),
+    command('pan-later', 'pan right', ['D'], () => timeline.pan(PAN_SHARE)),
+    command('frame', 'zoom to selection', ['Z'], frameSelected),
     {
       ...command('replay', '', ['Y'], replay),
       get title() {
-        return `Timeline: replay the ${run.words.contest}, slowly`;
+        return `Timeline: replay the ${run.words.contest} in slow motion`;
       },
     },
-    command('causal', 'by time, or by cause and effect', ['M'], () => {
+    command('causal', 'switch between time order and causal order', ['M'], () => {
       timeline.arrangement = timeline.arrangement === 'time' ? 'causal' : 'time';
     }),
-    command('ruler', 'next way to read the ruler', ['S'], () => {
+    command('ruler', 'switch ruler mode', ['S'], () => {
       const next = (RULER_MODES.indexOf(timeline.rulerMode) + 1) % RULER_MODES.length;
       timeline.rulerMode = RULER_MODES[next] ?? 'absolute';
     }),
     ...RULER_MODES.map((mode) =>
-      command(`ruler-${mode}`, `ruler in ${RULER_WORDS[mode]}`, [], () => (timeline.rulerMode = mode)),
+      command(`ruler-${mode}`, `set ruler to ${RULER_WORDS[mode]}`, [], () => (timeline.rulerMode = mode)),
     ),
-    command('zero', 'count from the cursor on, or from wherever it is', ['Shift+Z'], () => {
+    command('zero', 'pin or unpin the ruler’s zero at the cursor', ['Shift+Z'], () => {
       timeline.originNs = timeline.originNs === null ? cursor.atNs : null;
       timeline.rulerMode = 'relative';
     }),
-    command('table', 'drawing or table', ['T'], () => (timeline.asTable = !timeline.asTable)),
-    command(
-      'heartbeats',
-      'fold or show heartbeats',
-      ['B'],
-      () => (timeline.heartbeats = !timeline.heartbeats),
-    ),
-    command('logs', 'fold or show the logs', ['L'], toggleLogs),
+    command('table', 'toggle table view', ['T'], () => (timeline.asTable = !timeline.asTable)),
+    command('heartbeats', 'toggle heartbeats', ['B'], () => (timeline.heartbeats = !timeline.heartbeats)),
+    command('logs', 'collapse or expand the logs', ['L'], toggleLogs),
     {
       id: 'timeline.follow',
-      title: 'Timeline: follow the live edge',
+      title: 'Timeline: follow live',
       group: 'View',
       keys: ['End'],
       when: () => run.live && timeline.follow !== 'edge',

@@ -29,8 +29,8 @@ export function tooltipText(
       const { message } = hit;
       const endNs = message.deliveredNs ?? message.arrivedNs;
       const entries = message.entries > 0 ? ` · ${counted(message.entries, words.entry, words.entries)}` : '';
-      const granted = message.granted === null ? '' : message.granted ? ' · granted' : ' · refused';
-      const fate = message.reason ? `${message.fate}: ${message.reason}` : message.fate;
+      const granted = message.granted === null ? '' : message.granted ? ' · granted' : ' · rejected';
+      const fate = `${describeFate(message.fate)}${message.reason ? `: ${message.reason}` : ''}`;
       return {
         title: `${message.type} ${message.from} → ${message.to}`,
         lines: [
@@ -60,20 +60,20 @@ export function tooltipText(
       const { ballot, slot } = hit.ballot;
       return {
         title: `${words.named(ballot)}, slot ${slot}: ${ballotOutcome(hit.ballot, words)}`,
-        lines: [`begun ${write(hit.ballot.begunNs, 4)}`, ballotSentence(hit.ballot, words)],
+        lines: [`started ${write(hit.ballot.begunNs, 4)}`, ballotSentence(hit.ballot, words)],
       };
     }
     case 'ballots': {
       const { lane, chosen, outbid } = hit.run;
       return {
-        title: `${lane.node}: ${counted(chosen, 'ballot')} chosen, ${groupThousands(outbid)} outbid`,
-        lines: ['press twice to see each'],
+        title: `${lane.node}: ${counted(chosen, 'ballot')} chosen, ${groupThousands(outbid)} preempted`,
+        lines: ['double-click to zoom in'],
       };
     }
     case 'fault': {
       const { fault } = hit;
       const length =
-        fault.toNs === null ? 'has not ended' : `lasted ${formatDuration(fault.toNs - fault.fromNs)}`;
+        fault.toNs === null ? 'still active' : `lasted ${formatDuration(fault.toNs - fault.fromNs)}`;
       return {
         title: faultTitle(fault),
         lines: [`from ${write(fault.fromNs, 4)}`, length, ...parameterLines(fault.parameters)],
@@ -81,11 +81,11 @@ export function tooltipText(
     }
     case 'refused': {
       const { event, text } = hit.detail;
-      return { title: 'Refused', lines: [`at ${write(event.atNs, 4)}`, text] };
+      return { title: 'Rejected', lines: [`at ${write(event.atNs, 4)}`, text] };
     }
     case 'mark': {
       const { mark } = hit.placed;
-      const more = mark.count > 1 ? [`and ${mark.count - 1} more here: zoom in`] : [];
+      const more = mark.count > 1 ? [`and ${mark.count - 1} more: zoom in to see them`] : [];
       return {
         title: `${mark.node}: ${MARK_WORDS[mark.kind]}`,
         lines: [`at ${write(mark.atNs, 4)}`, mark.text, ...more],
@@ -97,7 +97,10 @@ export function tooltipText(
       return { title: sentenceOf(hit.segment, words), lines: [`from ${write(fromNs, 4)}`, length] };
     }
     case 'finding':
-      return { title: hit.finding.rule, lines: [`at ${write(hit.finding.atNs, 4)}`, hit.finding.text] };
+      return {
+        title: ruleName(hit.finding.rule),
+        lines: [`at ${write(hit.finding.atNs, 4)}`, hit.finding.text],
+      };
     case 'operation': {
       const { operation } = hit;
       const { completedNs, invokedNs, outcome } = operation;
