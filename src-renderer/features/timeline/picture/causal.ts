@@ -1,7 +1,7 @@
 /**
- * Time as the nodes could know it: logical clocks (Lamport, "Time, Clocks, and the Ordering of Events in a Distributed System", 1978) over
- * the loaded part of a run. Every event has a column: one further than what its node did before, and at least one further than the sending
- * of the message that it received. What stands in one column is concurrent. Pure.
+ * Computes logical clocks for the loaded part of a run (Lamport, "Time, Clocks, and the Ordering of Events in
+ * a Distributed System", 1978). Each event gets a column that is after its node's previous event and, for a
+ * received message, after the send. Events in the same column are concurrent.
  */
 import type { LaneSegment, MessageId, MessageRow, NodeId } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';
@@ -9,9 +9,9 @@ import type { Viewport } from '../../../drawing/viewport.ts';
 import { Curve } from './curve.ts';
 
 export interface LogicalClocks {
-  /** Each node's way from time to columns. */
+  /** The mapping from time to columns for each node. */
   readonly lanes: ReadonlyMap<NodeId, Curve>;
-  /** The mean of all nodes, for what belongs to none of them. */
+  /** The mean mapping of all nodes, for items that belong to no lane. */
   readonly cluster: Curve;
   readonly sent: ReadonlyMap<MessageId, number>;
   readonly ended: ReadonlyMap<MessageId, number>;
@@ -20,7 +20,7 @@ export interface LogicalClocks {
 interface Moment {
   readonly node: NodeId;
   readonly atNs: number;
-  /** Set for the two ends of a message. */
+  /** The message id, if this is the send or the receipt of a message. */
   readonly send?: MessageId;
   readonly receipt?: MessageId;
 }
@@ -34,7 +34,7 @@ export function logicalClocks(given: {
   readonly nodes: readonly NodeId[];
   readonly messages: readonly MessageRow[];
   readonly segments: readonly LaneSegment[];
-  /** What else changes a lane at a moment. */
+  /** Other instantaneous events on a lane. */
   readonly marks?: readonly { readonly node: NodeId; readonly atNs: number }[];
   readonly window: Viewport;
 }): LogicalClocks {
@@ -88,7 +88,10 @@ class Clocks {
     this.#lanes = new Map(nodes.map((node) => [node, { times: [], columns: [] }]));
   }
 
-  /** Everything of one moment. What was received in it may be what is sent on in it, and never the other way round. */
+  /**
+   * Assigns columns to events that share a timestamp. Receipts are placed before sends, because a send may be
+   * the reaction to a receipt.
+   */
   advance(moments: readonly Moment[]): void {
     let waiting = [...moments];
     while (waiting.length > 0) {
@@ -108,7 +111,7 @@ class Clocks {
     const sends = waiting.filter(({ send }) => send !== undefined);
     const free = sends.filter(({ node }) => !expecting.has(node));
     if (free.length > 0) return free;
-    // Messages without any flight time in a ring: somebody has to have begun.
+    // Messages with zero transit time form a cycle, so break it by letting one node send first.
     return sends.length > 0 ? sends.filter(({ node }) => node === sends[0]?.node) : waiting;
   }
 
@@ -148,7 +151,7 @@ class Clocks {
   }
 }
 
-/** Rises wherever one of the curves does, so that it can be read both ways. */
+/** Returns the mean of the curves. It rises wherever any of them does, so it is invertible. */
 function meanOf(curves: readonly Curve[], fromNs: number, toNs: number): Curve {
   if (curves.length === 0) return new Curve([fromNs, toNs], [0, 1]);
   const times = [...new Set(curves.flatMap(({ xs }) => [...xs]))].sort((a, b) => a - b);
@@ -158,7 +161,7 @@ function meanOf(curves: readonly Curve[], fromNs: number, toNs: number): Curve {
   );
 }
 
-/** Columns as wide as the view makes them: the stretch of time in view fills the plot. */
+/** Creates an axis in causal order, scaled so that the visible time range fills the plot. */
 export function causalAxis(clocks: LogicalClocks, view: Viewport, widthPx: number): TimelineAxis {
   const { cluster, lanes, sent, ended } = clocks;
   const from = cluster.y(view.fromNs);
@@ -178,7 +181,7 @@ export function causalAxis(clocks: LogicalClocks, view: Viewport, widthPx: numbe
 
 const STEP_PX_MIN = 56;
 
-/** Round numbers of steps before and after a moment, wherever there is room for them. */
+/** Returns ruler ticks at round numbers of causal steps before and after `zeroNs`, spaced to fit. */
 export function stepTicks(
   clocks: LogicalClocks,
   view: Viewport,

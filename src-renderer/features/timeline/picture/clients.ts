@@ -1,4 +1,4 @@
-/** The clients' row: how many operations were acknowledged, and the stretches in which none was. */
+/** The data for the clients row: acknowledged operations, and the periods in which none was acknowledged. */
 import type { ElectionRow, OperationBucket, OperationRow } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';
 import { electionEndNs, stackSpans } from '../../../drawing/spans.ts';
@@ -6,20 +6,21 @@ import { elapsed } from '../../../wording/figures.ts';
 import { formatDuration } from '../../../wording/time.ts';
 import type { TimelineLayout } from './layout.ts';
 
-/** A stretch without an acknowledged operation although clients were at work. */
+/** A period in which clients were active but no operation was acknowledged. */
 export interface SilentStretch {
   readonly fromNs: number;
   readonly toNs: number;
   readonly text: string;
 }
 
-/** Shorter silences are ordinary, unless an election lies in them. */
+/** Shorter gaps are normal and are not shown, unless they contain an election. */
 const SILENCE_NS_MIN = 150_000_000;
 const SILENT_BUCKETS_MIN = 3;
 
 /**
- * Runs of buckets in which operations were open or invoked but none acknowledged. Where an election lies in one, the text carries the
- * election's own measure of it; otherwise it is only as exact as the buckets, and says "about".
+ * Finds runs of buckets in which operations were pending or invoked but none was acknowledged. If a run
+ * overlaps an election, its label uses that election's exact downtime. Otherwise it is only as precise as the
+ * buckets, and says "about".
  */
 export function silentStretches(
   buckets: readonly OperationBucket[],
@@ -58,14 +59,14 @@ export function silentStretches(
   return stretches;
 }
 
-/** The height of the row's full scale: a round number at or above the most that a bucket holds. */
+/** Returns the full-scale value of the row: the largest acknowledged count of any bucket, and at least 1. */
 export function bucketScale(buckets: readonly OperationBucket[]): number {
   let most = 0;
   for (const bucket of buckets) most = Math.max(most, bucket.acknowledged);
   return Math.max(most, 1);
 }
 
-/** An operation in the clients' row; pixels of the drawing. */
+/** The position of an operation in the clients row, in drawing pixels. */
 export interface PlacedOperation {
   readonly row: OperationRow;
   readonly x: number;
@@ -76,7 +77,10 @@ export interface PlacedOperation {
 
 const OPERATION_ROWS_MAX = 8;
 
-/** Each operation in the first row where it overlaps nothing earlier; those that find none share the last. */
+/**
+ * Places each operation in the first row where it overlaps no earlier one. If there are too many rows, the
+ * rest share the last row.
+ */
 export function placeOperations(
   operations: readonly OperationRow[],
   layout: TimelineLayout,

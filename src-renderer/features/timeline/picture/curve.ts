@@ -1,10 +1,13 @@
-/** A rising line through points, read both ways; beyond its ends it goes on as steeply as it did on the whole. Pure. */
+/**
+ * An invertible, increasing, piecewise linear function. Beyond its ends it is extrapolated with its overall
+ * slope.
+ */
 export class Curve {
   readonly xs: readonly number[];
   readonly ys: readonly number[];
   readonly #slope: number;
 
-  /** At least two points; `xs` strictly rising, `ys` rising. */
+  /** Requires at least two points, with `xs` strictly increasing and `ys` non-decreasing. */
   constructor(xs: readonly number[], ys: readonly number[]) {
     this.xs = xs;
     this.ys = ys;

@@ -1,4 +1,7 @@
-/** Ballots where nobody leads: whose they are by hue, how they ended by form, and who outbid whom by a line. Each function returns how much it drew. */
+/**
+ * Draws basic Paxos ballots. Colour shows the proposer, shape shows the outcome, and a line shows which
+ * ballot preempted which. The exported functions return the number of shapes they drew.
+ */
 import type { BallotRow, ProtocolWords } from '../../../../src-main/api/index.ts';
 import type { Palette } from '../../../drawing/palette.ts';
 import { textWidth } from '../../../drawing/text-width.ts';
@@ -6,13 +9,13 @@ import { count, milliseconds } from '../../../wording/figures.ts';
 import type { BallotRun, PlacedBallot, PlacedBallots } from './ballots.ts';
 import { drawCross } from './draw-marks.ts';
 
-/** The cross of the ballot before reaches into a box. */
+/** The text inset, which leaves room for the previous ballot's cross. */
 const INSET_PX = 8;
 const LINE_PX = 14;
 const CROSS_PX = 4.5;
-/** Beside a cross no text begins or ends. */
+/** The clearance between a cross and any text. */
 const CROSS_ROOM_PX = 7;
-/** More lines than these would cover what they lead to. */
+/** With more preemption lines than this, none are drawn, because they would hide the ballots. */
 const LINES_MAX = 120;
 
 export function drawBallots(
@@ -25,7 +28,10 @@ export function drawBallots(
   return single.length + runs.reduce((drawn, { columns }) => drawn + columns.length, 0);
 }
 
-/** Solid once it is chosen, else pale; where its value was under way it is hatched by a line along its foot. */
+/**
+ * Draws one ballot: solid if its value was chosen, pale otherwise. On a pale box, a line along the bottom
+ * marks the proposal phase.
+ */
 function drawBallot(context: CanvasRenderingContext2D, placed: PlacedBallot, palette: Palette): void {
   const { row, lane, x, endX, proposedX } = placed;
   const fills = palette.term(row.ballot);
@@ -45,7 +51,7 @@ function drawBallot(context: CanvasRenderingContext2D, placed: PlacedBallot, pal
   drawPause(context, placed, palette);
 }
 
-/** The proposer waits, so that another can finish. */
+/** Draws the proposer's backoff, during which another proposer can finish. */
 function drawPause(
   context: CanvasRenderingContext2D,
   { lane, endX, pauseX }: PlacedBallot,
@@ -66,7 +72,7 @@ function drawPause(
   context.stroke();
 }
 
-/** Red from below, by the share of those that were outbid. */
+/** Draws merged ballots as columns, filled red from the bottom by the fraction that was preempted. */
 function drawRun(context: CanvasRenderingContext2D, { lane, columns }: BallotRun, palette: Palette): void {
   const top = lane.centerPx - lane.leaderPx / 2;
   context.fillStyle = palette.term(numberOf(lane.node)).solid.fill;
@@ -82,7 +88,10 @@ function numberOf(node: string): number {
   return Number(node.slice(1)) || 0;
 }
 
-/** A line from where the higher ballot began to the cross in which the lower one ends. */
+/**
+ * Draws a line from the start of each preempting ballot to the cross at the end of the ballot that it
+ * preempted.
+ */
 export function drawOutbids(
   context: CanvasRenderingContext2D,
   { single }: PlacedBallots,
@@ -112,7 +121,7 @@ export function drawOutbids(
   return 2 * lost.length;
 }
 
-/** What is written in a ballot, from the first line to the last; of each line the first text that fits. */
+/** The label of a ballot, line by line. Each line lists alternatives, and the first one that fits is used. */
 type Lines = readonly (readonly string[])[];
 
 function linesOf(row: BallotRow, { number }: ProtocolWords, fits: (text: string) => boolean): Lines {
@@ -124,7 +133,7 @@ function linesOf(row: BallotRow, { number }: ProtocolWords, fits: (text: string)
     const sentence = `outbid by ${winner}`;
     return fits(sentence) ? [name, [sentence]] : [name, ['outbid'], [`by ${winner}`]];
   }
-  // Of a write that has little room the value says most.
+  // If space is short, the value is the most informative part of a write.
   const what = [command, command.replace(/^put /, ''), command.replace(/^put \S+ /, '')];
   if (end !== 'chosen') return [name, what];
   const from = value?.from ?? 'another';
@@ -190,7 +199,7 @@ function writePause(
   return 1;
 }
 
-/** Under the run, where the log's strip leaves room. */
+/** Writes the counts below a block of merged ballots, if there is room under the log strip. */
 function writeRun(
   context: CanvasRenderingContext2D,
   { lane, x, endX, chosen, outbid }: BallotRun,

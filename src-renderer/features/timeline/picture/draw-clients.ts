@@ -1,4 +1,7 @@
-/** The clients' row: how many operations were acknowledged, and from close by each of them from call to reply. */
+/**
+ * Draws the clients row: the number of acknowledged operations or, when zoomed in, each operation from call
+ * to reply.
+ */
 import type { OperationBucket, OperationRow } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';
 import type { Palette } from '../../../drawing/palette.ts';
@@ -7,13 +10,13 @@ import type { SilentStretch } from './clients.ts';
 import { bucketScale, placeOperations } from './clients.ts';
 import type { TimelineLayout } from './layout.ts';
 
-/** Returns how many things it drew, as its neighbours do. */
+/** Returns the number of shapes drawn, like the other drawing functions. */
 export function drawClients(
   context: CanvasRenderingContext2D,
   given: {
     readonly buckets: readonly OperationBucket[];
     readonly silences: readonly SilentStretch[];
-    /** null where there are too many to be told apart. */
+    /** The individual operations, or null if there are too many to tell apart. */
     readonly operations: readonly OperationRow[] | null;
   },
   layout: TimelineLayout,
@@ -22,7 +25,7 @@ export function drawClients(
 ): number {
   const { buckets, silences, operations } = given;
   const shaded = drawSilences(context, silences, layout, axis, palette);
-  // Seen one by one, operations tell themselves that none of them is answered.
+  // Individual operations already show that they are unanswered, so the downtime label is omitted.
   if (operations) return shaded + drawOperations(context, operations, layout, axis, palette);
   const drawn = drawBuckets(context, buckets, layout, axis, palette);
   return shaded + drawn + writeSilences(context, silences, layout, axis, palette);
@@ -71,7 +74,10 @@ function drawBuckets(
   return drawn;
 }
 
-/** One thin bar an operation, in as many rows as overlap; what was refused or never answered in the colour of faults. */
+/**
+ * Draws one thin bar per operation, stacking those that overlap. Failed operations and those with an unknown
+ * outcome use the fault colour.
+ */
 function drawOperations(
   context: CanvasRenderingContext2D,
   operations: readonly OperationRow[],

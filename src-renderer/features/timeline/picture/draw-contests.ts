@@ -1,4 +1,4 @@
-/** The row above the lanes where nobody leads: how each slot came to its value. */
+/** Draws the slots row of basic Paxos, which shows how each slot's value was chosen. */
 import type { TimelineAxis } from '../../../drawing/axis.ts';
 import type { Palette } from '../../../drawing/palette.ts';
 import { contestTitles, type SlotContest } from '../../../wording/ballots.ts';
@@ -35,7 +35,7 @@ export function drawContests(
     drawn += 2;
     const start = Math.max(left, 0) + INSET_PX;
     const next = contests[at + 1];
-    // The last one may go on beside its bar.
+    // A label may extend beyond its bar, up to the next bar or the edge of the plot.
     const limit = next === undefined ? layout.plotPx : Math.min(axis.x(next.fromNs), layout.plotPx);
     if (limit - start <= 12) continue;
     let toPx = 0;

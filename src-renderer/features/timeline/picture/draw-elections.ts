@@ -1,4 +1,7 @@
-/** The row of the elections: how long it took to replace each leader, and where one came back by itself. */
+/**
+ * Draws the elections row: how long each failover took, and where a leader regained its quorum without an
+ * election.
+ */
 import type { ElectionRow } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';
 import type { Palette } from '../../../drawing/palette.ts';
@@ -41,7 +44,7 @@ export function drawElections(
   return drawn;
 }
 
-/** On the row of the elections: where a leader could not commit, and came back without one. */
+/** Draws the periods in which a leader could not commit and then recovered without an election. */
 export function drawInterruptions(
   context: CanvasRenderingContext2D,
   { elections, interruptions }: Leaderless,
@@ -64,7 +67,7 @@ export function drawInterruptions(
     const limit = bars.limit(Math.min(nextElection(fromNs), nextInterruption(fromNs)));
     const sum = interruptionSum(stretch, palette.words, palette.coverage);
     const texts = [`${interruptionTitle(stretch, palette.words)}  ${sum}`, sum];
-    // Beside the bar, which is short as a rule.
+    // Write the label next to the bar, which is usually too short to hold it.
     const start = Math.max(bar.right, bar.left + 2, 0) + INSET_PX;
     let toPx = 0;
     for (const text of texts)
@@ -76,7 +79,7 @@ export function drawInterruptions(
   return drawn;
 }
 
-/** Draws the bars of that row in their order, and tells how far a text may go. */
+/** Returns helpers that draw the bars of the row in order and compute how far a label may extend. */
 function leaderlessBars(
   context: CanvasRenderingContext2D,
   layout: TimelineLayout,
@@ -108,7 +111,10 @@ function leaderlessBars(
   };
 }
 
-/** When the next of them begins, asked for ascending moments: each is passed once, however many there are. */
+/**
+ * Returns a function that gives the start of the first item after a time. It must be called with ascending
+ * times, so that each item is visited only once.
+ */
 function startsAfter<T>(items: readonly T[], startOf: (item: T) => number): (atNs: number) => number {
   let at = 0;
   return (atNs) => {
@@ -118,7 +124,10 @@ function startsAfter<T>(items: readonly T[], startOf: (item: T) => number): (atN
   };
 }
 
-/** The title in the bar and the sum beside it, as far as there is room. Returns how many texts, and where the last one beside the bar ends. */
+/**
+ * Writes the title inside the bar and the phase breakdown next to it, as far as they fit. Returns the number
+ * of labels and the x position where they end.
+ */
 function writeElection(
   context: CanvasRenderingContext2D,
   election: ElectionRow,
@@ -136,7 +145,8 @@ function writeElection(
   const [sans, mono] = [palette.sans(12), palette.mono(12)];
   const titleEnd = writeSpan(context, title, start, y, shownRight, palette.t1, sans);
   const inside = Number(titleEnd > 0);
-  // Beside the bar: the sum; and the title too, where the bar is too small to hold it. Without room for the parts, the total alone.
+  // The breakdown goes next to the bar, with the title if that did not fit inside. If space is short, show
+  // only the total.
   const outside = inside ? sum : `${title}  ${sum}`;
   const [total = sum] = outside.split(' = ');
   const from = Math.max(shownRight, 0) + INSET_PX;

@@ -1,4 +1,7 @@
-/** What is followed, above everything else of the scene: the rest fades, its messages stay, and its moments are marked on the lanes. */
+/**
+ * Draws the followed entry or operation on top of the scene. Everything else is dimmed, its messages are
+ * highlighted, and its events are marked on the lanes.
+ */
 import type { TimelineAxis } from '../../../drawing/axis.ts';
 import type { Palette } from '../../../drawing/palette.ts';
 import { textWidth } from '../../../drawing/text-width.ts';
@@ -7,22 +10,22 @@ import { messageArrows } from './arrows.ts';
 import { drawOneArrow } from './draw-messages.ts';
 import type { TimelineLayout } from './layout.ts';
 
-/** How much of the ground lies over what is not followed. */
+/** The opacity of the background colour that dims everything that is not followed. */
 const VEIL_ALPHA = 0.66;
 const MARK_PX = 4;
 const LABEL_GAP_PX = 7;
 const LABEL_AWAY_PX = 8;
 
-/** A moment where it is drawn. */
+/** An event of the followed item, with its position. */
 export interface PlacedMoment {
   readonly moment: FollowedMoment;
   readonly x: number;
   readonly y: number;
-  /** Where its word may stand: above the bar of its lane, else below. */
+  /** The candidate y positions for its label: above the lane's bar, then below it. */
   readonly labelYs: readonly number[];
 }
 
-/** The moments within the plot, in order of time; those of clients on their row. */
+/** Positions the events that are inside the plot, in time order. Client events go in the clients row. */
 function placeMoments(
   moments: readonly FollowedMoment[],
   layout: TimelineLayout,
@@ -45,7 +48,7 @@ function placeMoments(
   return placed;
 }
 
-/** The context is clipped to the plot. */
+/** Draws the followed item. The context must already be clipped to the plot. */
 export function drawFollowed(
   context: CanvasRenderingContext2D,
   followed: Followed,
@@ -96,7 +99,7 @@ function drawMark(
   context.stroke();
 }
 
-/** As many labels as fit beside each other on their lane; the marks are all there. */
+/** Draws as many labels as fit on each lane without overlapping. Markers are drawn regardless. */
 function drawLabels(
   context: CanvasRenderingContext2D,
   placed: readonly PlacedMoment[],

@@ -1,4 +1,4 @@
-/** The left column: which row is what. */
+/** Draws the gutter, the left column that labels each row. */
 import { RAFT_WORDS } from '../../../../src-main/api/index.ts';
 import type { NodeState, ProtocolWords } from '../../../../src-main/api/index.ts';
 import type { Palette } from '../../../drawing/palette.ts';
@@ -7,15 +7,15 @@ import { MOMENTS, SPAN_BAR_PX, SPAN_ROW_PX } from './layout.ts';
 
 const INSET_PX = 16;
 
-/** What the rows are called at the cursor. */
+/** The row labels at the cursor. */
 export interface GutterWords {
   readonly nodes: readonly { readonly id: string; readonly words: string; readonly down: boolean }[];
   readonly clients: string;
-  /** What the ruler counts. */
+  /** The label of the ruler's scale. */
   readonly ruler?: string;
 }
 
-/** In two words each: `leader 5`, `killed`. */
+/** Builds the short row labels, such as `leader 5` or `killed`. */
 export function gutterWords(
   nodes: readonly NodeState[],
   clients: number,

@@ -1,4 +1,7 @@
-/** The bars of the lanes, and after the messages are drawn over them, what is written on the bars. */
+/**
+ * Draws the role bars of the lanes. Their labels are drawn separately, so that they appear on top of the
+ * messages.
+ */
 import type { Palette } from '../../../drawing/palette.ts';
 import { textWidth } from '../../../drawing/text-width.ts';
 import { drawCross, drawStar } from './draw-marks.ts';
@@ -6,12 +9,12 @@ import type { LaneRect } from './segments.ts';
 import { labelOf } from './segments.ts';
 
 const LABEL_INSET_PX = 8;
-/** A leader's star and the room behind it. */
+/** The width of a leader's star, including the gap after it. */
 const STAR_PX = 18;
-/** From the cross of a death to the word. */
+/** The distance from the cross that marks a crash to its label. */
 const DEATH_PX = 14;
 
-/** Returns how many bars it drew. */
+/** Draws the bars and returns their number. */
 export function drawLaneBars(
   context: CanvasRenderingContext2D,
   rects: readonly LaneRect[],
@@ -30,7 +33,7 @@ function drawBar(context: CanvasRenderingContext2D, rect: LaneRect, palette: Pal
     return;
   }
   if (form === 'proposer' || (form === 'follower' && !palette.words.isLed)) {
-    // Its ballots stand out from it.
+    // Use a neutral colour, so that the node's ballots stand out.
     context.fillStyle = palette.s2;
     box(context, x, y, Math.max(1, width), height);
     return;
@@ -43,7 +46,7 @@ function drawBar(context: CanvasRenderingContext2D, rect: LaneRect, palette: Pal
     hatch(context, x, y, right, height, fills.hue, 7, 3);
     outline(context, x, y, right, height, fills.hue);
   } else if (form === 'pre-candidate') {
-    // It has not entered the term that it asks about: hatched more thinly than a candidate.
+    // A pre-candidate has not entered the new term yet, so it gets thinner hatching than a candidate.
     hatch(context, x, y, right, height, fills.hue, 7, 1);
     outline(context, x, y, right, height, fills.hue);
   } else if (form === 'paused') {
@@ -54,7 +57,7 @@ function drawBar(context: CanvasRenderingContext2D, rect: LaneRect, palette: Pal
   }
 }
 
-/** A dead node has no bar: a hollow baseline, which goes on behind its word. */
+/** Draws a dotted line instead of a bar for a node that is down, starting after its label. */
 function drawBaseline(context: CanvasRenderingContext2D, rect: LaneRect, palette: Palette): void {
   const middle = rect.y + rect.height / 2;
   const text = fittingLabel(context, rect, palette)?.text;
@@ -71,7 +74,7 @@ function drawBaseline(context: CanvasRenderingContext2D, rect: LaneRect, palette
   context.setLineDash([]);
 }
 
-/** Returns how many labels and signs it drew. */
+/** Draws the labels and symbols on the bars, and returns their number. */
 export function drawLaneLabels(
   context: CanvasRenderingContext2D,
   rects: readonly LaneRect[],
@@ -95,7 +98,7 @@ function drawLabel(context: CanvasRenderingContext2D, rect: LaneRect, palette: P
   const signs = Number(form === 'dead' && rect.startsHere) + Number(form === 'leader' && width > 26);
   if (!label) return signs;
   if (form === 'candidate' || form === 'pre-candidate' || form === 'paused' || form === 'learner') {
-    // A quiet ground under a label that stands on a pattern.
+    // Put a plain background behind a label on a patterned bar.
     context.fillStyle = fills.tint.fill;
     box(context, label.x - 4, y + 2, textWidth(context, palette.sans(12), label.text) + 8, height - 4);
   }
@@ -105,7 +108,7 @@ function drawLabel(context: CanvasRenderingContext2D, rect: LaneRect, palette: P
   return signs + 1;
 }
 
-/** A bar's label if all of it fits, else as much of it as says something, else nothing. */
+/** Returns the longest version of a bar's label that fits, or undefined if none does. */
 function fittingLabel(
   context: CanvasRenderingContext2D,
   rect: LaneRect,
@@ -164,7 +167,7 @@ function hatch(
   context.strokeStyle = colour;
   context.lineWidth = linePx;
   context.beginPath();
-  // The pattern hangs on the plot, not on the bar, so that it does not swim while the view moves by whole bars.
+  // Anchor the pattern to the plot rather than to the bar, so that it does not shimmer while the view moves.
   for (let at = x - height - (x % everyPx); at < x + width; at += everyPx) {
     context.moveTo(at, y + height);
     context.lineTo(at + height, y);

@@ -1,4 +1,4 @@
-/** Small marks that several parts of the drawing share. */
+/** Small symbols that several parts of the Timeline share. */
 
 export function drawCross(
   context: CanvasRenderingContext2D,

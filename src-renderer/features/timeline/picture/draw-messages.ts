@@ -1,4 +1,4 @@
-/** Arrows, batched by look so that a thousand of them are a few strokes. */
+/** Draws message arrows, batched by style so that a thousand arrows need only a few strokes. */
 import type { Palette } from '../../../drawing/palette.ts';
 import type { MessageArrow } from './arrows.ts';
 
@@ -10,13 +10,13 @@ interface Look {
 }
 
 const HEAD_PX = 5;
-/** More arrows of one look than this fade, so that the lanes stay readable behind a whole run of them. */
+/** With more arrows of one style than this, they are faded so that the lanes behind them stay readable. */
 const CROWD = 160;
-/** Half of a head's angle, 0.42. */
+/** The cosine and sine of half the arrowhead's angle (0.42 radians). */
 const [HEAD_COS, HEAD_SIN] = [Math.cos(0.42), Math.sin(0.42)];
 
 function lookOf(arrow: MessageArrow, palette: Palette): Look {
-  // A refusal keeps its type's colour and is dashed; what never took effect is dimmer, its cross tells the rest.
+  // A rejection keeps the colour of its message type and is dashed.
   const dash = arrow.row.granted === false ? [3, 3] : [];
   switch (arrow.style) {
     case 'vote':
@@ -48,7 +48,10 @@ function lookOf(arrow: MessageArrow, palette: Palette): Look {
   }
 }
 
-/** Returns how many lines, heads and crosses it drew. @param share how much of their strength they have, where something else is to be seen first */
+/**
+ * Draws the arrows, and returns the number of lines, heads and crosses drawn.
+ * @param share An opacity factor, for dimming the arrows when something else should stand out.
+ */
 export function drawArrows(
   context: CanvasRenderingContext2D,
   arrows: readonly MessageArrow[],
@@ -62,7 +65,7 @@ export function drawArrows(
     if (batch) batch.arrows.push(arrow);
     else batches.set(key, { look: lookOf(arrow, palette), arrows: [arrow] });
   }
-  // Faint things first, so that what matters lies on top.
+  // Draw faint arrows first, so that important ones are on top.
   const order = [...batches.values()].sort((a, b) => a.look.alpha - b.look.alpha);
   for (const { look, arrows: members } of order) {
     const crowded = Math.min(1, Math.sqrt(CROWD / Math.max(members.length, 1)));
@@ -84,7 +87,7 @@ export function drawArrows(
   return drawn;
 }
 
-/** One arrow, brighter than the others: the selected one or the one under the pointer. */
+/** Draws a single arrow at full opacity, for highlighting. */
 export function drawOneArrow(
   context: CanvasRenderingContext2D,
   arrow: MessageArrow,

@@ -1,4 +1,7 @@
-/** What changes often, on a canvas of its own above the scene: cursor, hovered and selected things, a stretch being selected. */
+/**
+ * Draws the overlay canvas, which holds what changes often: the cursor, the hovered and selected items, and a
+ * range being selected.
+ */
 import type { TimelineAxis } from '../../../drawing/axis.ts';
 import type { Palette } from '../../../drawing/palette.ts';
 import { textWidth } from '../../../drawing/text-width.ts';
@@ -9,8 +12,8 @@ import type { LaneRow, TimelineLayout } from './layout.ts';
 import { MOMENTS, SPAN_BAR_PX } from './layout.ts';
 
 /**
- * The cursor's line over everything and its flag, with the moment, in the ruler. Where lanes have times of their own, the line goes from
- * lane to lane: it is what each of them had come to.
+ * Draws the cursor line and its time label in the ruler. In causal order, each lane has its own position for
+ * the same time, so the line steps from lane to lane.
  */
 export function drawCursor(
   context: CanvasRenderingContext2D,
@@ -30,7 +33,7 @@ export function drawCursor(
   const font = palette.mono(12, 600);
   context.textBaseline = 'middle';
   const width = textWidth(context, font, cursor.text) + 14;
-  // The flag stays whole at both ends of the plot, and no half label looks out from behind it.
+  // Keep the label inside the plot, and blank out any tick label that it partly covers.
   const left = Math.min(Math.max(x - width / 2, 0), layout.plotPx - width);
   const tickFont = palette.mono(12);
   context.fillStyle = palette.s0;
@@ -67,7 +70,7 @@ function drawCut(
   context.stroke();
 }
 
-/** A stretch being chosen by dragging with Shift held. */
+/** Draws the time range that the user is selecting by dragging. */
 export function drawStretch(
   context: CanvasRenderingContext2D,
   layout: TimelineLayout,
@@ -98,7 +101,7 @@ export function drawArrowMark(
   drawOneArrow(context, arrow, selected ? palette.accent : palette.t1, selected ? 2.5 : 2);
 }
 
-/** A frame around a span or a bar. */
+/** Draws a highlight frame around a span or a bar. */
 export function drawBoxMark(
   context: CanvasRenderingContext2D,
   box: { x: number; y: number; width: number; height: number },
@@ -120,7 +123,7 @@ export function spanBox(
   return { x, y, width: Math.min(axis.x(toNs), axis.widthPx + 4) - x, height: SPAN_BAR_PX };
 }
 
-/** Where the selected event happened: a diamond on its node's lane. */
+/** Marks the selected event with a diamond on its node's lane. */
 export function drawEventMark(
   context: CanvasRenderingContext2D,
   lane: LaneRow,

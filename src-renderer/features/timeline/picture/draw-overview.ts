@@ -1,4 +1,4 @@
-/** The whole run in one strip. */
+/** Draws the overview strip, which shows the whole run. */
 import type { DensityBucket, ElectionRow, FaultRow, TraceInfo } from '../../../../src-main/api/index.ts';
 import type { Palette } from '../../../drawing/palette.ts';
 import { electionEndNs } from '../../../drawing/spans.ts';
@@ -15,7 +15,7 @@ export interface Overview {
   readonly atNs: number;
   readonly density: readonly DensityBucket[];
   readonly bucketNs: number;
-  /** Only the course of these stretches was kept; their bars are pale. */
+  /** The time ranges whose detailed events were discarded. Their bars are pale. */
   readonly forgotten: TraceInfo['forgotten'];
   readonly faults: readonly FaultRow[];
   readonly elections: readonly ElectionRow[];
@@ -72,7 +72,7 @@ function drawDensity(context: CanvasRenderingContext2D, overview: Overview): voi
   context.fillStyle = palette.down;
   for (const bucket of density) {
     if (bucket.events === 0) continue;
-    // A square root, so that the quiet parts, where elections happen, do not vanish beside the busy ones.
+    // Use a square-root scale, so that quiet periods such as elections remain visible next to busy ones.
     const height = Math.max(Math.sqrt(bucket.events / most) * (BARS_BOTTOM_PX - BARS_TOP_PX), 1.5);
     const isPale = forgotten.some(({ fromNs, toNs }) => bucket.fromNs >= fromNs && bucket.fromNs < toNs);
     context.globalAlpha = isPale ? 0.35 : 1;

@@ -1,4 +1,4 @@
-/** The ground that lanes stand on: round moments or steps. */
+/** Draws the ruler and the grid lines behind the lanes. */
 import type { TimelineAxis } from '../../../drawing/axis.ts';
 import type { Palette } from '../../../drawing/palette.ts';
 import { textWidth } from '../../../drawing/text-width.ts';
@@ -6,7 +6,7 @@ import type { Tick } from '../../../drawing/ticks.ts';
 import type { TimelineLayout } from './layout.ts';
 import { MOMENTS, RULER_PX } from './layout.ts';
 
-/** A round place on the ruler, in pixels of the plot. */
+/** A ruler tick, with its x position in the plot. */
 export interface PlacedTick {
   readonly x: number;
   readonly label: string;
@@ -16,7 +16,7 @@ export function placeTicks(ticks: readonly Tick[], axis: TimelineAxis): PlacedTi
   return ticks.map(({ atNs, label }) => ({ x: axis.x(atNs), label }));
 }
 
-/** A label in the ruler and a faint line down to the clients' row for each tick. Returns how many things it drew. */
+/** Draws a label and a faint grid line for each tick. Returns the number of shapes drawn. */
 export function drawRuler(
   context: CanvasRenderingContext2D,
   layout: TimelineLayout,

@@ -1,4 +1,7 @@
-/** Faults and findings above the lanes. Each function returns how many things it drew. */
+/**
+ * Draws faults and findings above the lanes. The exported drawing functions return the number of shapes they
+ * drew.
+ */
 import type { EventDetail, FaultRow, FindingRow } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';
 import type { Palette } from '../../../drawing/palette.ts';
@@ -10,7 +13,9 @@ import type { Hit } from './hit.ts';
 import type { TimelineLayout } from './layout.ts';
 import { FAULT_ROWS_MAX, SPAN_BAR_PX, SPAN_ROW_PX } from './layout.ts';
 
-/** A name that was written beside what it names, or reaches out of it: pressing it means the thing. */
+/**
+ * The position of a label that may extend beyond its item. Clicking the label counts as clicking the item.
+ */
 export interface WrittenName {
   readonly hit: Extract<Hit, { kind: 'election' | 'interruption' | 'contest' | 'fault' }>;
   readonly fromPx: number;
@@ -19,7 +24,7 @@ export interface WrittenName {
 }
 
 export const INSET_PX = 8;
-/** Spans that begin within so many pixels of the one before look like one and are drawn once. */
+/** Spans that start within this many pixels of the previous one are indistinguishable, and are drawn once. */
 export const APART_PX = 1.5;
 
 export function drawFaults(
@@ -35,7 +40,7 @@ export function drawFaults(
   context.textBaseline = 'middle';
   for (const [position, { item, row }] of faults.entries()) {
     const left = axis.x(item.fromNs);
-    // A fault that lasts is drawn to the plot's edge.
+    // A fault that is still active extends to the edge of the plot.
     const right = Math.min(item.toNs === null ? Infinity : axis.x(item.toNs), layout.plotPx);
     if (right < 0 || left > layout.plotPx) continue;
     const shownRow = rowOf(row, layout);
@@ -49,7 +54,8 @@ export function drawFaults(
     drawn += 2;
     const start = instant ? left + MARK_PX : Math.max(left, 0) + INSET_PX;
     const next = faults.slice(position + 1).find((other) => rowOf(other.row, layout) === shownRow);
-    // A band holds its title; that of a moment stands beside it. Where more overlap than there are rows, the next one cuts it short.
+    // A band has its title inside, and an instantaneous fault has it alongside. If more faults overlap than
+    // there are rows, the next one limits the title.
     const nextPx = next ? axis.x(next.item.fromNs) : Infinity;
     const limit = Math.min(nextPx, instant ? layout.plotPx : right);
     if (limit - start <= 12) continue;
@@ -74,7 +80,7 @@ function drawBand(context: CanvasRenderingContext2D, left: number, right: number
   context.fillRect(left, y, 2, SPAN_BAR_PX);
 }
 
-/** A diamond at its moment. */
+/** Draws an instantaneous fault as a diamond. */
 function drawInstant(context: CanvasRenderingContext2D, x: number, middle: number): void {
   const reach = MARK_PX / 2;
   context.beginPath();
@@ -85,7 +91,7 @@ function drawInstant(context: CanvasRenderingContext2D, x: number, middle: numbe
   context.fill();
 }
 
-/** What was asked for and refused: a ring that is struck through, among the faults that did begin. */
+/** Draws each rejected request as a struck-through ring in the faults row. */
 export function drawRefused(
   context: CanvasRenderingContext2D,
   refused: readonly EventDetail[],
@@ -115,12 +121,12 @@ export function drawRefused(
   return drawn;
 }
 
-/** Half of a refusal's width. */
+/** The radius of the ring that marks a rejected request. */
 export const REFUSED_REACH_PX = 5;
 
 /**
- * Faults also tint the lanes that they act on, faintly, so that cause and effect meet: a node's whole lane; of a link its receiver's, along
- * the upper edge, because that is where its door is.
+ * Tints the lanes that faults act on, so that cause and effect appear together. A node fault tints the whole
+ * lane. A link fault tints the top edge of the receiver's lane, because it is applied at the receiver.
  */
 export function drawFaultShade(
   context: CanvasRenderingContext2D,
@@ -153,7 +159,7 @@ export function drawFaultShade(
 
 const LINK_SHADE_PX = 2;
 
-/** A rule that was broken: a flag under the ruler and a line through all lanes. */
+/** Draws each violation as a marker below the ruler and a line through all lanes. */
 export function drawFindings(
   context: CanvasRenderingContext2D,
   findings: readonly FindingRow[],
@@ -181,7 +187,10 @@ export function drawFindings(
   return drawn;
 }
 
-/** Writes text on a span row if it fits before `limit`. Returns where it ends; 0 if it did not fit. */
+/**
+ * Writes text on a span row if it fits before `limit`. Returns the x position where it ends, or 0 if it did
+ * not fit.
+ */
 export function writeSpan(
   context: CanvasRenderingContext2D,
   text: string,

@@ -1,4 +1,4 @@
-/** Under a lane's bar: how its log came on, and on the bar: how long a leader held its lease. */
+/** Draws the log progress strip below each lane's bar, and the lease line on top of a leader's bar. */
 import type { LeaseStretch } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';
 import { GREY, parseColour } from '../../../drawing/colour.ts';
@@ -9,10 +9,13 @@ import { stripRects } from './log-strip.ts';
 import { emptyRows } from './pixel-rows.ts';
 
 const STRIP_PX = 4;
-/** How much of the colour of what is committed an entry has that is only in the log. */
+/** The opacity of entries that are appended but not yet committed. */
 const APPENDED_ALPHA = 0.45;
 
-/** Under each lane a strip, and on it where the node's log grew, and where its commit index rose. Returns how many things it drew. */
+/**
+ * Draws a strip below each lane that shows when the node's log grew and when its commit index advanced.
+ * Returns the number of shapes drawn.
+ */
 export function drawStrips(
   context: CanvasRenderingContext2D,
   { appended, committed }: LogCourse,
@@ -48,7 +51,7 @@ export function drawStrips(
 
 const LEASE_PX = 3;
 
-/** A line along the top of the leader's bar, for as long as it held the lease. */
+/** Draws a line along the top of a leader's bar for as long as it held a lease. */
 export function drawLeases(
   context: CanvasRenderingContext2D,
   leases: readonly LeaseStretch[],

@@ -1,4 +1,7 @@
-/** Messages too many to be told apart: between two lanes a column is as dense as what went over it. Pure but for the drawing at the end. */
+/**
+ * Shows messages that are too dense for arrows as a heat map (the haze). Between two lanes, the opacity of
+ * each column reflects the number of messages that crossed there.
+ */
 import type { MessageClass, NodeId, QueryAnswer } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';
 import { GREY, parseColour } from '../../../drawing/colour.ts';
@@ -6,12 +9,12 @@ import type { Palette } from '../../../drawing/palette.ts';
 import type { TimelineLayout } from './layout.ts';
 import { emptyRows } from './pixel-rows.ts';
 
-/** Cells of one look, all drawn alike. */
+/** The cells that share a message class and an intensity, and are drawn in the same colour. */
 export interface HazeGroup {
   readonly class: MessageClass | 'lost';
-  /** From 1 to `LEVELS`. */
+  /** The intensity, from 1 to `LEVELS`. */
   readonly level: number;
-  /** Columns, counted from the haze's beginning, and the gap below which lane; both as long. */
+  /** Parallel arrays with the column of each cell and the index of the lane above it. */
   readonly columns: Uint16Array;
   readonly gaps: Uint8Array;
 }
@@ -26,7 +29,10 @@ const LEVELS = 5;
 const ALPHA: readonly number[] = [0, 0.14, 0.22, 0.32, 0.44, 0.6];
 const CLASSES: readonly MessageClass[] = ['heartbeats', 'entries', 'elections'];
 
-/** How much went over each gap between two lanes, column by column: a message crosses every gap between its ends. */
+/**
+ * Counts the messages that crossed each gap between two lanes, per column. A message crosses every gap
+ * between its sender and its receiver.
+ */
 export function buildHaze(
   answer: Pick<QueryAnswer<'traffic'>, 'haze'>,
   nodes: readonly NodeId[],
@@ -48,7 +54,7 @@ export function buildHaze(
           add(weight, bucket * gaps + gap, count);
         bucket += count < 0 ? -count : 1;
       }
-      // What was lost is marked beside the lane that it never reached.
+      // Lost messages are marked next to the lane that they never reached.
       const beside = Math.min(a < b ? b - 1 : b, gaps - 1);
       for (const at of link.lost) add(lost, at * gaps + beside, 1);
     }
@@ -62,7 +68,10 @@ function add(weights: Float64Array, at: number, count: number): void {
   weights[at] = (weights[at] ?? 0) + count;
 }
 
-/** A logarithm, because between a heartbeat and a burst lie three decades. */
+/**
+ * Groups cells by intensity on a log scale, because a burst has about a thousand times the traffic of
+ * heartbeats.
+ */
 function grouped(of: HazeGroup['class'], weight: Float64Array, gaps: number): HazeGroup[] {
   let most = 0;
   for (const value of weight) most = Math.max(most, value);
@@ -82,7 +91,7 @@ function grouped(of: HazeGroup['class'], weight: Float64Array, gaps: number): Ha
   );
 }
 
-/** Returns how many cells it drew. */
+/** Draws the heat map and returns the number of cells drawn. */
 export function drawHaze(
   context: CanvasRenderingContext2D,
   haze: Haze,
@@ -93,7 +102,7 @@ export function drawHaze(
   const ratio = context.getTransform().a;
   const gaps = layout.lanes.length - 1;
   if (gaps < 1) return 0;
-  // First what went over each gap, then what was lost there.
+  // The first half of the rows holds the traffic of each gap, and the second half its losses.
   const rows = emptyRows(Math.ceil(layout.plotPx * ratio), 2 * gaps);
   const originPx = axis.x(haze.fromNs) * ratio;
   const columnPx = axis.x(haze.fromNs + haze.columnNs) * ratio - originPx;

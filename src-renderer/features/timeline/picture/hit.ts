@@ -1,4 +1,4 @@
-/** What lies under the pointer. */
+/** Hit testing: finds the Timeline item under the pointer. */
 import type {
   BallotRow,
   ElectionRow,
@@ -40,7 +40,7 @@ export type Hit =
   | { readonly kind: 'clients'; readonly atNs: number }
   | { readonly kind: 'ruler'; readonly atNs: number };
 
-/** As much of a picture as the pointer can meet. */
+/** The parts of a picture that hit testing needs. */
 export type Scene = Pick<
   TimelinePicture,
   'layout' | 'axis' | 'arrows' | 'marks' | 'ballots' | 'faults' | 'names'
@@ -52,10 +52,13 @@ export type Scene = Pick<
 };
 
 const REACH_PX = 3;
-/** Half of a finding's flag. */
+/** Half the width of a finding's marker. */
 const FLAG_PX = 7;
 
-/** `x` from the plot's left edge, `y` from the canvas' top. */
+/**
+ * Returns the item at a point. `x` is measured from the left edge of the plot, and `y` from the top of the
+ * canvas.
+ */
 export function hitTest(scene: Scene, x: number, y: number): Hit | undefined {
   const { layout, axis, data } = scene;
   if (x < 0 || x > layout.plotPx) return undefined;
@@ -99,7 +102,8 @@ export function hitTest(scene: Scene, x: number, y: number): Hit | undefined {
   const lane = laneAt(layout, y);
   const isOnBar = lane !== undefined && Math.abs(y - lane.centerPx) <= lane.leaderPx / 2 + 2;
   const ballot = isOnBar ? ballotAt(scene.ballots, lane.node, x) : undefined;
-  // Arrows cross ballots everywhere, and are met between the lanes.
+  // Ballots take priority over the arrows that cross them, since arrows can still be clicked between the
+  // lanes.
   if (ballot)
     return 'row' in ballot ? { kind: 'ballot', ballot: ballot.row } : { kind: 'ballots', run: ballot };
   const arrow = hitArrow(scene.arrows, x, y);
@@ -109,7 +113,7 @@ export function hitTest(scene: Scene, x: number, y: number): Hit | undefined {
   return segment && { kind: 'segment', segment };
 }
 
-/** The thing whose name is written there. */
+/** Returns the item whose label is at this point. */
 function nameAt({ names = [] }: Scene, x: number, y: number): Hit | undefined {
   return names.findLast(
     ({ fromPx, toPx, topPx }) => x >= fromPx && x <= toPx && y >= topPx && y < topPx + SPAN_ROW_PX,

@@ -1,4 +1,7 @@
-/** Marks on the lanes: changes of membership, snapshots, transfers and lost leases. Pure but for the drawing at the end. */
+/**
+ * Lays out and draws the lane markers for membership changes, snapshots, leadership transfers and lost
+ * leases.
+ */
 import type { LaneMark, LaneMarkKind } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';
 import type { Palette } from '../../../drawing/palette.ts';
@@ -6,21 +9,22 @@ import type { TimelineLayout } from './layout.ts';
 
 export interface PlacedMark {
   readonly mark: LaneMark;
-  /** Its middle; pixels from the plot's left edge and the canvas' top. */
+  /** The centre of the marker, in pixels from the left edge of the plot and from the top of the canvas. */
   readonly x: number;
   readonly y: number;
 }
 
-/** Half of a mark's width. */
+/** Half the width of a marker. */
 const REACH_PX = 5;
-/** A mark of another form that would be hidden stands so far beside the one before. */
+/** The offset of a marker that would otherwise cover one of a different shape. */
 const BESIDE_PX = 11;
-/** No mark stands further than this from its moment. */
+/** The maximum distance of a marker from its true time. */
 const ASIDE_PX_MAX = 2 * BESIDE_PX;
 
 /**
- * Under the bars, on the strip of the log, where no message ends. What falls together on a lane covers what was before if it is
- * of the same form (a configuration that was adopted and is now committed), and stands beside it otherwise.
+ * Places markers on the log strip below the bars, where no arrows end. A marker covers an earlier one of the
+ * same shape (such as a configuration that was adopted and then committed), and is shifted sideways
+ * otherwise.
  */
 export function placeMarks(
   marks: readonly LaneMark[],
@@ -48,17 +52,19 @@ export function placeMarks(
   return placed;
 }
 
-/** `configuration`, `snapshot`, `transfer` or `lease`. */
+/**
+ * Returns the category that determines a marker's shape: `configuration`, `snapshot`, `transfer` or `lease`.
+ */
 function formOf(kind: LaneMarkKind): string {
   return kind.slice(0, kind.indexOf('-'));
 }
 
-/** The mark under a point; the last drawn lies on top. */
+/** Returns the topmost marker at a point. */
 export function hitMark(placed: readonly PlacedMark[], x: number, y: number): PlacedMark | undefined {
   return placed.findLast((one) => Math.abs(one.x - x) <= REACH_PX + 1 && Math.abs(one.y - y) <= REACH_PX + 1);
 }
 
-/** What a mark is called where there is no room for its sentence. */
+/** The short name of each kind of marker. */
 export const MARK_WORDS: Record<LaneMarkKind, string> = {
   'configuration-adopted': 'configuration adopted',
   'configuration-committed': 'configuration committed',
@@ -71,7 +77,10 @@ export const MARK_WORDS: Record<LaneMarkKind, string> = {
   'lease-lost': 'lease lost',
 };
 
-/** Form tells what, as on the lanes: diamond membership, square snapshot, triangle transfer, ring lease; filled is done. */
+/**
+ * Draws the markers: a diamond for membership, a square for a snapshot, a triangle for a transfer and a ring
+ * for a lease. A filled marker means completed.
+ */
 export function drawMarks(
   context: CanvasRenderingContext2D,
   placed: readonly PlacedMark[],

@@ -1,10 +1,13 @@
-/** Where everything on the timeline stands vertically. Pure; pixels from the canvas' top. */
+/** The vertical layout of the Timeline, in pixels from the top of the canvas. */
 import type { NodeId } from '../../../../src-main/api/index.ts';
 
-/** Left column with the names of the rows. */
+/** The width of the left column that holds the row labels. */
 export const GUTTER_PX = 124;
 export const RULER_PX = 32;
-/** The moments in the ruler and the cursor's among them. Under them, in a row of their own, hang the flags of bookmarks. */
+/**
+ * The row of the ruler that holds the tick labels and the cursor's time. Bookmark flags have their own row
+ * below it.
+ */
 export const MOMENTS = { topPx: 1, heightPx: 17 } as const;
 const BOOKMARK_PX = 14;
 export const SPAN_ROW_PX = 20;
@@ -12,7 +15,7 @@ export const SPAN_BAR_PX = 16;
 export const FAULT_ROWS_MAX = 4;
 const CLIENTS_PX = 44;
 const LANE_PITCH_MAX = 112;
-/** Below this a lane's names would touch; the timeline scrolls instead. */
+/** The minimum lane height. Below it, the labels would overlap, so the Timeline scrolls instead. */
 const LANE_PITCH_MIN = 36;
 const BOTTOM_PX = 8;
 
@@ -20,20 +23,20 @@ export interface LaneRow {
   readonly node: NodeId;
   readonly topPx: number;
   readonly pitchPx: number;
-  /** Middle of the bars. */
+  /** The vertical centre of the bars. */
   readonly centerPx: number;
   readonly leaderPx: number;
   readonly followerPx: number;
-  /** Middle of the strip of the log. */
+  /** The vertical centre of the log strip. */
   readonly stripPx: number;
 }
 
 export interface TimelineLayout {
   readonly widthPx: number;
-  /** The height of the whole drawing; more than the visible height where lanes do not fit. */
+  /** The height of the whole drawing. It exceeds the visible height if the lanes do not fit. */
   readonly heightPx: number;
   readonly gutterPx: number;
-  /** Width of the part that shows time. */
+  /** The width of the plot, which excludes the gutter. */
   readonly plotPx: number;
   readonly bookmarksPx: number;
   readonly electionsPx: number;
@@ -44,7 +47,10 @@ export interface TimelineLayout {
   readonly clients: { readonly topPx: number; readonly heightPx: number };
 }
 
-/** `faultRows`: how many rows the faults of the whole run need, so that the layout keeps still while the view moves. */
+/**
+ * Computes the layout. `faultRows` should be the number of rows that the whole run's faults need, so that the
+ * layout stays fixed while the view moves.
+ */
 export function layoutTimeline(size: {
   widthPx: number;
   heightPx: number;
@@ -58,7 +64,7 @@ export function layoutTimeline(size: {
   const count = Math.max(size.nodes.length, 1);
   const free = size.heightPx - lanesPx - CLIENTS_PX - BOTTOM_PX;
   const pitchPx = Math.floor(Math.min(Math.max(free / count, LANE_PITCH_MIN), LANE_PITCH_MAX));
-  // The strip and the air around it take their part first; a leader is twice as high as a follower.
+  // Reserve space for the log strip and its margins first. A leader's bar is twice as tall as a follower's.
   const leaderPx = 2 * Math.floor(Math.min(pitchPx - 16, Math.max(44, pitchPx / 2)) / 2);
   const followerPx = Math.max(14, leaderPx / 2);
   const lanes = size.nodes.map((node, position) => {

@@ -1,10 +1,12 @@
-/** The strip under a lane: where the node's log grew, and where its commit index rose. */
+/**
+ * The data for the log strip below each lane: when the node's log grew and when its commit index advanced.
+ */
 import type { LogIndex, NodeId, QueryAnswer } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';
 import { spanOf } from '../../../drawing/viewport.ts';
 import type { Viewport } from '../../../drawing/viewport.ts';
 
-/** What came on in a window, by node. */
+/** The time ranges in which each node appended and committed entries. */
 export interface LogCourse {
   readonly appended: ReadonlyMap<NodeId, readonly Viewport[]>;
   readonly committed: ReadonlyMap<NodeId, readonly Viewport[]>;
@@ -19,7 +21,7 @@ export function logCourse({ nodes, appended }: QueryAnswer<'commits'>, window: B
   };
 }
 
-/** The first of neighbouring buckets with a commit, and how many they are, in turn. */
+/** Run-length encodes the buckets that contain a commit, as a flat list of (first bucket, count) pairs. */
 export function runsOf(indexes: readonly (LogIndex | null)[]): number[] {
   const runs: number[] = [];
   for (const [at, index] of indexes.entries()) {
@@ -41,7 +43,7 @@ function stretches(runs: readonly number[], window: Buckets): Viewport[] {
   return found;
 }
 
-/** Stretches of a node as pixels of the plot, clipped to it. */
+/** Converts a node's time ranges to pixel ranges, clipped to the plot. */
 export function stripRects(
   found: readonly Viewport[],
   node: NodeId,
