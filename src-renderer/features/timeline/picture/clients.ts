@@ -46,7 +46,7 @@ export function silentStretches(
     const text =
       waitedMs === null
         ? `nothing acknowledged for about ${formatDuration(last.toNs - first.fromNs)}`
-        : `clients waited ${elapsed(waitedMs * 1e6)}`;
+        : `client downtime ${elapsed(waitedMs * 1e6)}`;
     stretches.push({ fromNs: first.fromNs, toNs: last.toNs, text });
   };
   for (const [position, bucket] of buckets.entries()) {

@@ -130,8 +130,8 @@ function linesOf(row: BallotRow, { number }: ProtocolWords, fits: (text: string)
   const command = value?.command ?? '';
   if (end === 'outbid') {
     const winner = by === null ? 'another' : number(by);
-    const sentence = `outbid by ${winner}`;
-    return fits(sentence) ? [name, [sentence]] : [name, ['outbid'], [`by ${winner}`]];
+    const sentence = `preempted by ${winner}`;
+    return fits(sentence) ? [name, [sentence]] : [name, ['preempted'], [`by ${winner}`]];
   }
   // If space is short, the value is the most informative part of a write.
   const what = [command, command.replace(/^put /, ''), command.replace(/^put \S+ /, '')];
@@ -139,8 +139,8 @@ function linesOf(row: BallotRow, { number }: ProtocolWords, fits: (text: string)
   const from = value?.from ?? 'another';
   const whose =
     from === proposer
-      ? ['chosen, its own', 'its own']
-      : [`chosen, begun by ${from}`, `begun by ${from}`, `of ${from}`];
+      ? ['chosen, own value', 'own value']
+      : [`chosen, value from ${from}`, `value from ${from}`, `from ${from}`];
   return [name, what, whose];
 }
 
@@ -209,7 +209,7 @@ function writeRun(
   if (chosen + outbid < 3) return 0;
   const font = palette.sans(12);
   const from = Math.max(x, 0);
-  const text = `${count(chosen)} chosen, ${count(outbid)} outbid`;
+  const text = `${count(chosen)} chosen, ${count(outbid)} preempted`;
   const width = textWidth(context, font, text);
   if (from + width > Math.min(endX, plotPx) || lane.pitchPx < 90) return 0;
   const y = lane.stripPx + 13;

@@ -71,8 +71,8 @@ export const MARK_WORDS: Record<LaneMarkKind, string> = {
   'configuration-rolled-back': 'configuration rolled back',
   'snapshot-saved': 'snapshot saved',
   'snapshot-installed': 'snapshot installed',
-  'snapshot-abandoned': 'snapshot given up',
-  'transfer-started': 'transfer begun',
+  'snapshot-abandoned': 'snapshot abandoned',
+  'transfer-started': 'transfer started',
   'transfer-ended': 'transfer ended',
   'lease-lost': 'lease lost',
 };
