@@ -1,12 +1,15 @@
-/** What each planted bug is, in words for the manual; the reports on which they rest stand beside the mutations. */
+/**
+ * A description of each planted bug, for the manual. The original bug reports are cited next to each
+ * mutation.
+ */
 import type { RuleId } from '../checks/model/rule-book.ts';
 import type { PlantedBug } from './planted-bugs.ts';
 
 export interface BugNote {
   readonly mistake: string;
-  /** Where it was seen, or nearly. */
+  /** The real system that had this bug or a similar one. */
   readonly seen?: string;
-  /** What random schedules show as well, besides the rule of its scenario. */
+  /** Other rules that random schedules show it violating, in addition to the rule in its scenario. */
   readonly alsoBreaks?: readonly RuleId[];
 }
 

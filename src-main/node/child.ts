@@ -1,11 +1,17 @@
-/** What the processes of a run do besides what every forked one does: save what they have recorded before they end, whatever ends them. */
+/**
+ * Lifecycle handling for node and load processes. In addition to what every forked process does, they save
+ * their recorded events before they exit.
+ */
 import { forkedByLab } from '../runtime/forked.ts';
 import { reasonOf } from '../runtime/reason.ts';
 
 export interface ChildDuties {
-  /** The lab is gone or asks for an end by signal. To finish quickly; the process ends when it returns. */
+  /**
+   * Called when the lab has exited or sent a termination signal. It must finish quickly, and the process
+   * exits when it returns.
+   */
   end(reason: string): void;
-  /** The process cannot go on. To save what was recorded. */
+  /** Called after a fatal error, to save the recorded events. */
   rescue(): void;
 }
 
@@ -16,11 +22,11 @@ interface Failed {
 
 export interface Parent<Message> {
   say(message: Message): void;
-  /** Says the sentence to the lab and leaves with code 1. */
+  /** Reports the error to the lab and exits with code 1. */
   fail(error: unknown): void;
 }
 
-/** An error that nobody caught ends the process with its sentence. */
+/** Connects this process to the lab. An uncaught error is reported to the lab and ends the process. */
 export function connectToParent<Message extends { readonly kind: string }>(
   duties: ChildDuties,
 ): Parent<Message> {
@@ -32,7 +38,7 @@ export function connectToParent<Message extends { readonly kind: string }>(
     try {
       duties.rescue();
     } catch {
-      // What ended the process is what the lab must hear, not what could not be saved because of it.
+      // The lab needs the original error, not a follow-up failure to save.
     }
     leave({ kind: 'failed', error: reasonOf(error) }, 1);
   };

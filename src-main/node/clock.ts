@@ -3,12 +3,13 @@ import type { ActingFault } from '../trace/model/faults/fault.ts';
 import { FaultyTime } from './faults/faulty-time.ts';
 import type { Clock } from './host/ports.ts';
 
-/** Node's timers go no further: it is set again then. */
+/** The longest delay that Node.js timers support. A longer wait re-arms the timer. */
 const TIMER_MS_MAX = 2 ** 31 - 1;
 
 /**
- * A node process's clock: monotonic, and the timer that drives the turn loop. A turn runs after the poll for I/O, so that
- * what arrived together is worked off together, and a heartbeat that waits in a socket is seen before the timer that it resets.
+ * The monotonic clock of a node process, and the timer that drives its turn loop. A turn runs after the I/O
+ * poll, so messages that arrived together are processed together, and a heartbeat waiting in a socket is seen
+ * before the election timer that it resets.
  */
 export class ProcessClock implements Clock {
   readonly #turn: () => void;
@@ -20,7 +21,7 @@ export class ProcessClock implements Clock {
   #immediate: NodeJS.Immediate | undefined;
   #stopped = false;
 
-  /** `read` is the machine's monotonic clock unless told otherwise. */
+  /** `read` defaults to the machine's monotonic clock. */
   constructor(turn: () => void, read: () => Milliseconds = () => performance.now()) {
     this.#turn = turn;
     this.#read = read;
@@ -31,7 +32,7 @@ export class ProcessClock implements Clock {
     return this.#time.now();
   }
 
-  /** Replaces the faults that act on it; those of other kinds do not concern it. */
+  /** Replaces the active clock faults. Other kinds of faults are ignored. */
   set(faults: readonly ActingFault[]): void {
     if (!this.#time.set(faults)) return;
     clearTimeout(this.#timer);
@@ -39,7 +40,10 @@ export class ProcessClock implements Clock {
     this.alarm(this.#deadline);
   }
 
-  /** A deadline that moves away keeps its timer: when it fires early, it is set again. Heartbeats move one all the time. */
+  /**
+   * Sets the deadline. If it moves later, as it does on every heartbeat, the existing timer is kept and
+   * re-armed when it fires.
+   */
   alarm(at: Milliseconds | undefined): void {
     if (this.#stopped) return;
     this.#deadline = at;
@@ -60,7 +64,9 @@ export class ProcessClock implements Clock {
     });
   }
 
-  /** For good: what still arrives drives no turn of a node that has ended or failed. */
+  /**
+   * Stops the clock permanently, so that late input cannot start a turn on a node that has stopped or failed.
+   */
   stop(): void {
     this.#stopped = true;
     clearTimeout(this.#timer);

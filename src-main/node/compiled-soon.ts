@@ -1,14 +1,15 @@
 import { setFlagsFromString } from 'node:v8';
 
 const LOOK_MS = 100;
-/** 300 a second. */
+/** Operations per sampling interval that count as busy, which is 300 per second. */
 const BUSY_OPERATIONS = 30;
-/** A node that only catches up is busy for one look. */
+/** The number of consecutive busy samples required. A node that is only catching up is busy for just one. */
 const BUSY_LOOKS = 2;
 
 /**
- * V8 compiles a function well once it was called some thousand times. With one client that takes half a minute, in which every operation pays for
- * code that is not: so it is told to begin earlier. A V8 that knows one of these switches no more ignores it.
+ * Lowers V8's optimization thresholds. By default, V8 optimizes a function after a few thousand calls, which
+ * takes half a minute with one client and slows every operation until then. V8 ignores flags that it no
+ * longer supports.
  */
 export function compileSoon(): void {
   setFlagsFromString('--invocation-count-for-maglev=20');
@@ -17,8 +18,10 @@ export function compileSoon(): void {
 }
 
 /**
- * Calls `act` once, when operations come fast. In a calm cluster compiling early costs a third of all processor time, and never pays it back.
- * @param operations how many this process has dealt with so far
+ * Calls `act` once, when the operation rate becomes high. In an idle cluster, optimizing early would cost a
+ * third of all CPU time with no benefit.
+ *
+ * @param operations Returns the number of operations that this process has handled so far.
  */
 export function whenBusy(operations: () => number, act: () => void): void {
   let before = operations();

@@ -3,8 +3,8 @@ import type { ChainHash, LogIndex } from '../consensus/replica.ts';
 import type { WatchedReplica } from '../consensus/status.ts';
 
 /**
- * The chain hash of what a log holds up to an entry, also where it does not know yet that all of it is committed. Undefined where it does not reach
- * there, or has a hole before.
+ * Returns the chain hash of the log up to `index`, even if those entries are not known to be committed.
+ * Returns undefined if the log does not include `index` or has a gap before it.
  */
 export function hashAt({ log, status }: WatchedReplica, index: LogIndex | undefined): ChainHash | undefined {
   if (index === undefined || index < log.start.index || index > log.lastIndex) return undefined;

@@ -1,4 +1,7 @@
-/** The entry of a node process. Forked with `serialization: 'advanced'`; speaks `ToNode` and `FromNode` over IPC. */
+/**
+ * The entry point of a node process. It is forked with `serialization: 'advanced'` and exchanges `ToNode` and
+ * `FromNode` messages over IPC.
+ */
 import { LOAD_PROTOCOL } from '../consensus/load-protocol.ts';
 import { connectToParent } from './child.ts';
 import { compileSoon, whenBusy } from './compiled-soon.ts';
@@ -6,7 +9,10 @@ import { NodeProcess } from './node-process.ts';
 import type { FromNode, ToNode } from './node-messages.ts';
 
 let node: NodeProcess | undefined;
-/** The last message has been obeyed. Each waits for those before it: the first takes a moment, and others come meanwhile. */
+/**
+ * Resolves when the last message has been handled. Messages are handled in sequence, because the first is
+ * asynchronous and others can arrive in the meantime.
+ */
 let obeyed = Promise.resolve();
 
 const { say, fail } = connectToParent<FromNode>({

@@ -1,4 +1,4 @@
-/** Commands that an operator gives a replica by hand. */
+/** Operator commands for a Raft replica. */
 import type { OperatorInput } from '../replica.ts';
 import { changeOptions } from './change-options.ts';
 import { campaign } from './election.ts';
@@ -8,7 +8,7 @@ import { snapshotByHand } from './snapshot.ts';
 import { refuse, whoLeads, type RaftState } from './state.ts';
 import { promiseToLeader, transferLeadership } from './transfer.ts';
 
-/** Does what somebody asks for, or says why not. */
+/** Executes an operator command, or records why it was rejected. */
 export function obeyOperator(raft: RaftState, command: OperatorInput): void {
   switch (command.kind) {
     case 'campaign':
@@ -41,12 +41,16 @@ function campaignByHand(raft: RaftState): void {
     refuse(raft, 'campaign', raft.id, refusal);
     return;
   }
-  // Who is told to replace its leader is not loyal to it: a quorum of such servers elects another (etcd-io/raft).
+  // Drop leader stickiness, so that a quorum of nodes given this command can elect a new leader (as in
+  // etcd-io/raft).
   raft.leaderHeardAt = -Infinity;
   campaign(raft, 'an operator asked for an election');
 }
 
-/** So that a quorum of followers that know their leader to be gone can elect another at once (etcd-io/raft). */
+/**
+ * Makes a follower forget its leader, so that a quorum can elect a new one immediately when the leader is
+ * known to be down (as in etcd-io/raft).
+ */
 function forgetLeader(raft: RaftState): void {
   const refusal =
     raft.role === 'leader'

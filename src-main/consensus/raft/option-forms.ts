@@ -1,4 +1,4 @@
-/** What people may say of each of Raft's options. */
+/** The allowed values of each Raft option. */
 import { LOG_OPTION_FORMS, ON_OFF, whole } from '../log-options.ts';
 import type { OptionForm } from '../option-form.ts';
 import type { RaftOptions } from './options.ts';

@@ -1,25 +1,39 @@
-/** The timers and options of a Raft replica, and which of them go together. */
+/** The timers and options of a Raft replica, and their validation. */
 import { flawOfLogOptions, LOG_DEFAULTS, withoutUndefined, type LogOptions } from '../log-options.ts';
 import type { NodeId } from '../replica.ts';
 
-/** A profile resolves to one of these. */
+/** The complete options of a Raft replica. A profile resolves to these. */
 export interface RaftOptions extends LogOptions {
-  /** A new leader appends an empty entry of its own term at once, so that earlier entries can commit (§5.4.2, §8). */
+  /**
+   * If true, a new leader immediately appends a no-op entry in its term, so that earlier entries can commit
+   * (§5.4.2, §8).
+   */
   readonly termStartNoOp: boolean;
-  /** Ask whether an election could be won before entering a new term (dissertation §9.6). */
+  /** If true, a node checks that it could win an election before it enters a new term (dissertation §9.6). */
   readonly preVote: boolean;
-  /** A voter refuses a candidate of lower priority whose log is not longer (tikv/raft-rs). Absent: 0. */
+  /**
+   * Election priorities by node, 0 by default. A voter rejects a lower-priority candidate unless the
+   * candidate's log is ahead of its own (as in tikv/raft-rs).
+   */
   readonly priorities: Readonly<Record<NodeId, number>>;
-  /** A leader that is no voter any more steps down once that is committed (dissertation §4.2.2); else it leads on. */
+  /**
+   * If true, a leader that is no longer a voter steps down once that change is committed (dissertation
+   * §4.2.2). Otherwise, it remains the leader.
+   */
   readonly stepDownOnRemoval: boolean;
-  /** A follower that refuses says where its log may agree, so that the leader goes back a term at a time (§5.3, end). */
+  /**
+   * If true, a follower's rejection says where the logs may match, so that the leader can back up a term at a
+   * time (end of §5.3).
+   */
   readonly conflictHints: boolean;
 }
 
-/** Options as somebody gives them: the timers must be among them, the rest has defaults. */
+/** Options as the caller provides them. The timers are required, and the rest have defaults. */
 export type RaftOptionsGiven = Pick<RaftOptions, 'electionTimeoutMs' | 'heartbeatMs'> & Partial<RaftOptions>;
 
-/** The paper's Raft; what goes beyond it is off, but for flow control, snapshots and sessions. */
+/**
+ * The defaults follow the Raft paper. Extensions are off, except for flow control, snapshots and sessions.
+ */
 export const RAFT_DEFAULTS: Omit<RaftOptions, 'electionTimeoutMs' | 'heartbeatMs'> = {
   termStartNoOp: true,
   preVote: false,
@@ -29,7 +43,11 @@ export const RAFT_DEFAULTS: Omit<RaftOptions, 'electionTimeoutMs' | 'heartbeatMs
   ...LOG_DEFAULTS,
 };
 
-/** @throws RangeError that names the option when one makes no sense, or two together are unsafe */
+/**
+ * Fills in defaults and validates the result.
+ *
+ * @throws RangeError that names the option if a value is invalid or a combination is unsafe.
+ */
 export function resolveRaftOptions(given: RaftOptionsGiven): RaftOptions {
   const options: RaftOptions = { ...RAFT_DEFAULTS, ...withoutUndefined(given) };
   const flaw = flawOfRaftOptions(options);
@@ -37,7 +55,10 @@ export function resolveRaftOptions(given: RaftOptionsGiven): RaftOptions {
   return options;
 }
 
-/** Why these options make no sense or are unsafe together, beginning with the option's name; undefined if they are sound. */
+/**
+ * Returns why the options are invalid or unsafe in combination, or undefined if they are valid. The message
+ * starts with the option's name.
+ */
 export function flawOfRaftOptions(options: RaftOptions): string | undefined {
   return flawOfLogOptions(options) ?? flawOfPriorities(options);
 }

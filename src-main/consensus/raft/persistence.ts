@@ -1,9 +1,10 @@
 /**
- * What a Raft replica keeps on disk (§5.1, Figure 2: currentTerm, votedFor, log[]; §7: the snapshot's mark) and when it may
- * rely on it. `restore.ts` reads it back.
+ * Writes the persistent state of a Raft replica (§5.1, Figure 2: currentTerm, votedFor, log[]; §7: snapshot
+ * metadata) and tracks when it becomes durable. `restore.ts` reads it back.
  *
- * Space `meta`, key 0: `{ term, votedFor }`. Space `log`, key = index: `{ term, kind, data, id?, hash }`. Space `snapshot`,
- * key 0: the mark of the newest snapshot and, as `start`, the entry behind which the log begins.
+ * - `meta/0`: `{ term, votedFor }`.
+ * - `log/<index>`: `{ term, kind, data, id?, hash }`.
+ * - `snapshot/0`: the metadata of the latest snapshot, with the entry just before the log in `start`.
  */
 import type { Entry, LogIndex, OperationId, Persist, PersistId, SnapshotMark } from '../replica.ts';
 import { invariant } from '../invariant.ts';
@@ -11,7 +12,7 @@ import { takeRows } from '../decisions.ts';
 import { rollBackConfigurations } from './membership.ts';
 import type { RaftState } from './state.ts';
 
-/** Puts an entry at the end of the log, in memory and on its way to the disk. */
+/** Appends an entry to the in-memory log and adds it to this step's write. */
 export function appendEntry(raft: RaftState, entry: Entry): void {
   const hash = raft.log.append(entry);
   const { term, kind, data, id } = entry;
@@ -19,7 +20,10 @@ export function appendEntry(raft: RaftState, entry: Entry): void {
   raft.out.puts.push({ space: 'log', key: entry.index, value });
 }
 
-/** Tells the trace of new entries, `first` to the end of the log, all of one term; where they were made, also what they hold. */
+/**
+ * Records in the trace that entries from `first` to the end of the log were appended, all in one term. The
+ * node that created them also passes their content.
+ */
 export function sayAppended(
   { log, out }: RaftState,
   first: LogIndex,
@@ -30,7 +34,7 @@ export function sayAppended(
   out.transitions.push(entries === undefined ? appended : { ...appended, entries });
 }
 
-/** Removes entries from `first` on, in memory and on the disk. */
+/** Removes entry `first` and all later entries, in memory and on disk. */
 export function truncateLog(raft: RaftState, first: LogIndex, reason: string): void {
   invariant(
     raft.role !== 'leader',
@@ -43,12 +47,12 @@ export function truncateLog(raft: RaftState, first: LogIndex, reason: string): v
   rollBackConfigurations(raft, first);
 }
 
-/** Forgets what stands behind `kept` without a word: only a planted bug does. */
+/** Silently discards the entries after `kept`. Only a planted bug does this. */
 export function dropLogBehind(raft: RaftState, kept: LogIndex): void {
   cutFrom(raft, kept + 1);
 }
 
-/** Writes under way no longer vouch for what is removed. */
+/** Truncates the log, and ensures that writes in flight do not mark the removed indexes as durable. */
 function cutFrom(raft: RaftState, first: LogIndex): void {
   raft.out.deletes.push({ space: 'log', from: first, to: raft.log.lastIndex });
   raft.log.truncateFrom(first);
@@ -56,7 +60,7 @@ function cutFrom(raft: RaftState, first: LogIndex): void {
   for (const pending of raft.pendingPersists) pending.durableTo = Math.min(pending.durableTo, first - 1);
 }
 
-/** The snapshot that was just taken goes to disk, and entries up to `to` leave the log in the same write. */
+/** Persists the new snapshot's metadata and deletes the entries up to `to` in the same write. */
 export function compactLog(raft: RaftState, to: LogIndex): void {
   const { start } = raft.log;
   if (to > start.index) {
@@ -68,20 +72,20 @@ export function compactLog(raft: RaftState, to: LogIndex): void {
   putSnapshot(raft);
 }
 
-/** Configurations that the snapshot's has followed. */
+/** Discards the configurations that are older than the snapshot's. */
 function forgetConfigurations({ configurations, snapshot }: RaftState): void {
   const upTo = snapshot?.index ?? 0;
   while (configurations.length > 1 && configurations[1]!.index <= upTo) configurations.shift();
 }
 
-/** The log gives way to a snapshot from the leader, in one write. */
+/** Replaces the whole log with a snapshot from the leader, in one write. */
 export function replaceLog(raft: RaftState, mark: SnapshotMark): void {
   const { start, lastIndex } = raft.log;
   if (lastIndex > start.index) raft.out.deletes.push({ space: 'log', from: start.index + 1, to: lastIndex });
   raft.log.restartAt(mark);
   raft.durableIndex = 0;
   for (const pending of raft.pendingPersists) pending.durableTo = 0;
-  // What this step appended before is gone with the rest.
+  // Entries appended earlier in this step are discarded too.
   raft.out.puts.length = 0;
   putSnapshot(raft);
 }
@@ -92,7 +96,7 @@ function putSnapshot(raft: RaftState): void {
   raft.out.puts.push({ space: 'snapshot', key: 0, value: { ...snapshot, start: raft.log.start } });
 }
 
-/** The write that this step asks for, if it asks for one. */
+/** Returns the write that this step requests, if any. */
 export function takePersist(raft: RaftState): Persist | undefined {
   const { metaChanged, out } = raft;
   if (!metaChanged && out.deletes.length === 0 && out.puts.length === 0) return undefined;
@@ -109,9 +113,9 @@ export function takePersist(raft: RaftState): Persist | undefined {
 }
 
 /**
- * Write `id`, and with it every earlier one, is durable.
+ * Marks write `id` and all earlier writes as durable.
  *
- * @returns whether it made the replica's vote for itself in its current term durable
+ * @returns True if this made the replica's vote for itself in the current term durable.
  */
 export function notePersisted(raft: RaftState, id: PersistId): boolean {
   invariant(id <= raft.lastPersistId, 'only writes that were asked for are reported durable');

@@ -1,50 +1,61 @@
 /**
- * Bugs that real systems had, each as one mutation of a rule. They prove that the checks can fail, and are exercises
- * ("which bug is this?"). Off unless asked for by name.
+ * Planted bugs, modelled on bugs in real systems. Each replaces one rule. They prove that the checks can
+ * fail, and they are used in exercises. A bug is off unless it is requested by name.
  */
 import { SOUND, type Rules } from './rules.ts';
 
 const MUTATIONS = {
-  /** Commits an entry of an earlier term by counting (Figure 8): logcabin #44, async-raft #108, PySyncObj #169. */
+  /**
+   * The leader commits an entry from an earlier term by counting replicas (Figure 8; logcabin #44, async-raft
+   * #108, PySyncObj #169).
+   */
   'commit-old-term': { mayCommit: () => true },
-  /** The answer to a vote request leaves before the vote is on disk: PySyncObj #202, robustmq #2039. */
+  /** The vote reply is sent before the vote is on disk (PySyncObj #202, robustmq #2039). */
   'vote-not-durable': { sendVoteReply: (raft, message) => raft.out.send.push(message) },
-  /** A candidate that falls back within its term forgets its vote: CCF #8094. */
+  /** A candidate that reverts to follower in the same term forgets its vote (CCF #8094). */
   'step-down-clears-vote': {
     stepDownInTerm(raft) {
       raft.votedFor = null;
       raft.metaChanged = true;
     },
   },
-  /** What stands behind an AppendEntries, matching or not, is removed unless it is committed: hashicorp/raft #113, akka-raft #66. */
+  /** AppendEntries truncates uncommitted entries even if they match (hashicorp/raft #113, akka-raft #66). */
   'append-truncates-match': {
     firstNew({ commitIndex }, { body: { prevLogIndex, entries } }) {
       return Math.min(entries.length, Math.max(0, commitIndex - prevLogIndex));
     },
   },
-  /** Membership changes before an entry of the own term has committed: Ongaro, raft-dev, 2015-07-10. */
+  /**
+   * The leader changes the membership before it has committed an entry in its term (Ongaro, raft-dev,
+   * 2015-07-10).
+   */
   'change-without-own-commit': {
     refusalOfChange(raft) {
       const { index } = raft.configurations[raft.configurations.length - 1]!;
       return index > raft.commitIndex ? `the change of entry ${index} is not committed yet` : undefined;
     },
   },
-  /** A configuration comes into force when it is applied, and nothing guards the time until then: valkey #3926. */
+  /** A configuration becomes active only when it is applied, with no safeguard until then (valkey #3926). */
   'config-at-apply': { adoptsOnAppend: false },
-  /** A PreVote for an old term gets no answer, so its sender never learns the newer one: etcd #8243, #8501. */
+  /**
+   * A PreVote for an old term gets no reply, so its sender never learns the newer term (etcd #8243, #8501).
+   */
   'prevote-deadlock': { answersOldPreVote: () => false },
-  /** Leaders stay without a quorum, and followers vote for anybody at any time: cockroach #92088. */
+  /** A leader stays in office without a quorum, and followers ignore leader stickiness (cockroach #92088). */
   'no-check-quorum': { checksQuorum: () => false },
-  /** Saving a snapshot removes newer entries too, but for those known to be committed: camunda #6092. */
+  /** Saving a snapshot also removes newer entries that are not known to be committed (camunda #6092). */
   'snapshot-drops-log': {
     lastKeptBySnapshot: (raft, index) =>
       raft.role === 'leader' ? raft.log.lastIndex : Math.max(index, raft.commitIndex),
   },
-  /** A read is served on the strength of an earlier round of heartbeats: near it came etcd #20418. */
+  /** A read relies on an earlier heartbeat round instead of a new one (similar to etcd #20418). */
   'stale-read': { readNeedsRound: (raft) => raft.confirmedRound === 0 },
-  /** An AppendEntries is acknowledged before its entries are on disk: etcd #14370, of one member. */
+  /**
+   * An AppendEntries is acknowledged before its entries are on disk (etcd #14370, in a single-member
+   * cluster).
+   */
   'ack-before-durable': { sendAppendReply: (raft, message) => raft.out.send.push(message) },
-  /** A node votes on whatever disk it finds: rethinkdb #5289. */
+  /** A node votes even after its disk was replaced (rethinkdb #5289). */
   'wiped-node-rejoins': { isOwnDisk: () => true },
 } satisfies Record<string, Partial<Rules>>;
 

@@ -1,11 +1,11 @@
 /**
- * What a leader knows of one follower and how fast it may send to it (etcd-io/raft `tracker`): probe, replicate or
- * snapshot, with a window of unanswered messages.
+ * Tracks a follower's replication progress and flow control on the leader, like `tracker` in etcd-io/raft. A
+ * follower is in the probe, replicate or snapshot state, and has a window of unacknowledged messages.
  */
 import type { OutgoingSnapshot } from '../snapshot-chunks.ts';
 import type { LogIndex, Milliseconds, NodeId, ProgressState, Term } from '../replica.ts';
 
-/** A message with entries that has no answer yet. */
+/** An unacknowledged message with entries. */
 interface Sent {
   readonly last: LogIndex;
   readonly bytes: number;
@@ -14,26 +14,29 @@ interface Sent {
 export interface Progress {
   readonly peer: NodeId;
   state: ProgressState;
-  /** The follower's log equals the leader's up to here, durably (matchIndex of Figure 2). */
+  /** The follower's durable log matches the leader's up to this index (matchIndex in Figure 2). */
   match: LogIndex;
-  /** What is sent next (nextIndex of Figure 2). */
+  /** The next entry to send (nextIndex in Figure 2). */
   next: LogIndex;
-  /** Probing: the one message of the interval has been sent. */
+  /** True in the probe state while a probe is waiting for its reply. */
   probeSent: boolean;
-  /** Messages with entries under way, oldest first. */
+  /** Unacknowledged messages with entries, oldest first. */
   readonly inFlight: Sent[];
   inFlightBytes: number;
-  /** When the follower last answered anything in this term. */
+  /** When the follower last replied in this term. */
   heardAt: Milliseconds;
-  /** The newest round of heartbeats that it answered. */
+  /** The latest heartbeat round that the follower acknowledged. */
   answeredRound: number;
-  /** Answers to earlier rounds are of a disk that is gone. */
+  /** Replies to earlier rounds are ignored, because they may refer to a disk that was replaced. */
   readonly sinceRound: number;
-  /** The snapshot on its way to the follower. */
+  /** The snapshot that is being sent to the follower. */
   sending: OutgoingSnapshot | null;
 }
 
-/** How a leader begins with everybody (Figure 2: nextIndex is last log index + 1, matchIndex 0). */
+/**
+ * Creates the initial progress of a follower (Figure 2: nextIndex is the last log index + 1, and matchIndex
+ * is 0).
+ */
 export function newProgress(peer: NodeId, next: LogIndex, now: Milliseconds, sinceRound = 0): Progress {
   return {
     peer,
@@ -78,7 +81,7 @@ export function noteSent(progress: Progress, last: LogIndex, bytes: number): voi
   progress.inFlightBytes += bytes;
 }
 
-/** Everything up to `match` has been answered. */
+/** Removes the messages acknowledged up to `match` from the in-flight window. */
 export function noteAnswered(progress: Progress, match: LogIndex): void {
   const { inFlight } = progress;
   let answered = 0;
@@ -89,7 +92,7 @@ export function noteAnswered(progress: Progress, match: LogIndex): void {
   if (answered > 0) inFlight.splice(0, answered);
 }
 
-/** Whether nothing more with entries may be sent for now. */
+/** True if flow control currently prevents sending more entries. */
 export function isPaused(progress: Progress, maxMessages: number, maxBytes: number): boolean {
   switch (progress.state) {
     case 'probe':

@@ -1,11 +1,11 @@
-/** Taking clients' commands into the log (§5.3), or saying why not. */
+/** Appends client commands to the log (§5.3), or rejects them with a reason. */
 import { weightOf } from '../entry-weight.ts';
 import type { LogIndex, Proposal } from '../replica.ts';
 import { appendEntry, sayAppended } from './persistence.ts';
 import { sendPending } from './replication.ts';
 import { redirection, refuse, type RaftState } from './state.ts';
 
-/** Appends everything proposed in one turn and sends it to each follower, as far as its window allows. */
+/** Appends all proposals of one turn and sends them to each follower, within its flow control window. */
 export function propose(raft: RaftState, proposals: readonly Proposal[]): void {
   if (proposals.length === 0) return;
   if (raft.role !== 'leader') {
@@ -40,7 +40,10 @@ function append(raft: RaftState, proposals: readonly Proposal[]): void {
   sayAppended(raft, first, proposals);
 }
 
-/** The proposals that keep what is uncommitted within its limit; one always fits into nothing. */
+/**
+ * Reserves space under `maxUncommittedBytes` and returns the proposals that fit. If nothing is uncommitted,
+ * the first proposal always fits.
+ */
 function withinLimit(raft: RaftState, proposals: readonly Proposal[]): readonly Proposal[] {
   for (let at = 0; at < proposals.length; at++) {
     const weight = weightOf(proposals[at]!);
@@ -52,12 +55,12 @@ function withinLimit(raft: RaftState, proposals: readonly Proposal[]): readonly 
   return proposals;
 }
 
-/** The leader's commit index rose from `from`. */
+/** Subtracts the entries committed after `from` from the leader's uncommitted size. */
 export function noteCommitted(raft: RaftState, from: LogIndex): void {
   if (raft.uncommittedBytes === 0) return;
   for (let index = from + 1; index <= raft.commitIndex; index++) {
     const entry = raft.log.entryAt(index);
-    // Entries of earlier terms, and of the protocol, were never counted.
+    // Entries from earlier terms and the protocol's own entries were never counted.
     if (entry.term === raft.term && entry.kind === 'command') raft.uncommittedBytes -= weightOf(entry);
   }
 }

@@ -1,6 +1,7 @@
 /**
- * Linearizable reads without an entry of their own (dissertation §6.4): by a round of heartbeats that confirms the leader after
- * the read has arrived (ReadIndex), or by the lease that the last confirmed round gave (§6.4.1). A follower asks the leader.
+ * Linearizable reads that do not use a log entry (dissertation §6.4). A read needs either a heartbeat round
+ * that starts after it arrives (ReadIndex), or the lease from the last confirmed round (§6.4.1). A follower
+ * gets the read index from the leader.
  */
 import { reasonFields, type Reason } from '../reasons.ts';
 import type { NodeId, ReadRequest } from '../replica.ts';
@@ -19,9 +20,12 @@ import {
 } from './state.ts';
 
 const FORWARDED_MAX = 1024;
-/** Where a replica may begin to count its questions. */
+/** The range from which a replica picks its first ReadIndex request id. */
 const READ_CONTEXTS = 2 ** 48;
-/** Rounds without an answer that are remembered; older ones confirm nothing any more. */
+/**
+ * The maximum number of unconfirmed heartbeat rounds to remember. Older rounds can no longer extend the
+ * lease.
+ */
 const ROUNDS_MAX = 256;
 
 export function read(raft: RaftState, reads: readonly ReadRequest[]): void {
@@ -35,9 +39,10 @@ export function read(raft: RaftState, reads: readonly ReadRequest[]): void {
   }
 }
 
-/** The leader's part. */
+/** Handles a read request on the leader. */
 function ask(raft: RaftState, question: ReadQuestion): void {
-  // Step 1: until an entry of its own term is committed, a leader does not know what is (§8).
+  // Step 1: a leader does not know the true commit index until it has committed an entry in its own term
+  // (§8).
   if (raft.log.termAt(raft.commitIndex) !== raft.term) {
     raft.earlyReads.push(question);
     sayAsked(raft, question, 0);
@@ -49,7 +54,7 @@ function ask(raft: RaftState, question: ReadQuestion): void {
     confirm(raft, { ...question, round: raft.confirmedRound, atIndex });
     return;
   }
-  // Reads that come while a round is under way share the next one.
+  // Reads that arrive while a round is in flight share the next round.
   const isFirst = raft.pendingReads.length === 0;
   raft.pendingReads.push({ ...question, round: raft.round + 1, atIndex });
   sayAsked(raft, question, raft.round + 1);
@@ -66,13 +71,16 @@ function confirm(raft: RaftState, { mode, ids, asker, atIndex, round }: PendingR
   if (asker !== undefined) answer(raft, asker, { index: atIndex });
 }
 
-/** An entry of the leader's own term has committed. */
+/** Resumes the reads that were waiting for the first commit in the leader's term. */
 export function askEarlyReads(raft: RaftState): void {
   if (raft.earlyReads.length === 0) return;
   for (const question of raft.earlyReads.splice(0)) ask(raft, question);
 }
 
-/** A follower has answered a round. */
+/**
+ * Called when a follower acknowledges a heartbeat round. Confirms reads and renews the lease if a quorum has
+ * now done so.
+ */
 export function noteRoundAnswered(raft: RaftState): void {
   const confirmed = quorumValue(configurationOf(raft), raft.answeredRoundOf);
   if (confirmed <= raft.confirmedRound) return;
@@ -96,15 +104,15 @@ export function noteRoundSent(raft: RaftState): void {
 }
 
 /**
- * The lease runs from the sending of the newest round that a quorum answered, shortened by the clock bound; it ends before
- * a transfer starts.
+ * True if the lease is valid. It starts when the latest confirmed round was sent, and is shortened by the
+ * clock drift bound. Starting a leadership transfer ends it.
  */
 export function holdsLease(raft: RaftState): boolean {
   if (raft.options.reads !== 'lease' || raft.leaseForfeited || !raft.rules.checksQuorum(raft)) return false;
   return raft.now < raft.confirmedAt + leaseMs(raft.options);
 }
 
-/** Says when the lease was gained or lost since it was looked at last. */
+/** Records a transition if the lease was gained or lost since the last check. */
 export function updateLease(raft: RaftState, reason: string): void {
   if (raft.options.reads !== 'lease') return;
   const held = raft.role === 'leader' && holdsLease(raft);
@@ -114,7 +122,7 @@ export function updateLease(raft: RaftState, reason: string): void {
   raft.out.transitions.push({ kind: 'lease', held, forMs, reason });
 }
 
-/** The follower's part: the leader is asked for its commit index. */
+/** Handles a read request on a follower, which asks the leader for its commit index. */
 function forward(raft: RaftState, question: ReadQuestion): void {
   const { leader } = raft;
   if (leader === null) {
@@ -136,8 +144,8 @@ function forward(raft: RaftState, question: ReadQuestion): void {
 }
 
 /**
- * An answer may outlive the incarnation that asked, so each begins counting somewhere else: an old answer must not pass for
- * that to a newer question.
+ * Returns the next ReadIndex request id. Each incarnation starts at a random id, so that a late reply to an
+ * earlier incarnation cannot match a new request.
  */
 function nextContext(raft: RaftState): number {
   if (raft.lastReadContext === 0) raft.lastReadContext = Math.floor(raft.random() * READ_CONTEXTS);
@@ -179,7 +187,7 @@ export function handleReadIndexReply(raft: RaftState, message: ReadIndexReply): 
   for (const id of ids) raft.out.reads.push({ id, atIndex: index });
 }
 
-/** The leader has changed: whatever was asked of the last one gets no answer. */
+/** Rejects all pending reads after a leader change, because the old leader will not confirm them. */
 export function endReads(raft: RaftState): void {
   const waiting = raft.pendingReads.length + raft.earlyReads.length + raft.forwardedReads.length;
   if (waiting === 0) return;

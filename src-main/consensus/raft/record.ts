@@ -1,4 +1,4 @@
-/** Raft as one record: what the lab must know to run it. */
+/** The protocol definition of Raft. */
 import { majorityOf } from '../members.ts';
 import type { Protocol } from '../protocol-record.ts';
 import { flawOfOptionChanges } from './change-options.ts';
@@ -11,7 +11,7 @@ export const RAFT: Protocol<RaftOptions, RaftBug> = {
   create: createRaft,
   options: {
     forms: RAFT_OPTION_FORMS,
-    // The timers of §9.3.
+    // The timer values from §9.3.
     defaults: { ...RAFT_DEFAULTS, electionTimeoutMs: { min: 150, max: 300 }, heartbeatMs: 75 },
     resolve: resolveRaftOptions,
     flaw: flawOfRaftOptions,

@@ -1,6 +1,7 @@
 /**
- * Raft as a pure state machine: "In Search of an Understandable Consensus Algorithm (Extended Version)", Ongaro and Ousterhout,
- * 2014, and Ongaro's dissertation, "Consensus: Bridging Theory and Practice". Plain section numbers in this folder are the paper's.
+ * Raft as a pure state machine, based on Ongaro and Ousterhout, "In Search of an Understandable Consensus
+ * Algorithm (Extended Version)", 2014, and Ongaro's dissertation, "Consensus: Bridging Theory and Practice".
+ * Bare section numbers in this folder refer to the paper.
  */
 import { isVoter } from '../members.ts';
 import type { Effects, Input, LogIndex, MachineAnswer, Message, Milliseconds } from '../replica.ts';
@@ -42,7 +43,7 @@ import { handleTimeoutNow } from './transfer.ts';
 export type { RaftConfig } from './initial-state.ts';
 
 export interface RaftStatus extends ReplicaStatus {
-  /** A leader's view of the others. */
+  /** The leader's view of each follower. */
   readonly progress: readonly Readonly<Progress>[];
 }
 
@@ -51,16 +52,19 @@ export interface RaftReplica extends WatchedReplica {
 }
 
 /**
- * A replica as it comes up: a follower in the term it persisted, its election timer running.
+ * Creates a replica. It starts as a follower in its persisted term, with a running election timer.
  *
- * @throws RangeError when an option or the configuration makes no sense
- * @throws Error that names the row when what was persisted is damaged
+ * @throws RangeError if an option or the configuration is invalid.
+ * @throws Error that names the row if the persisted state is corrupt.
  */
 export function createRaft(config: RaftConfig): RaftReplica {
   return new Raft(initialRaft(config));
 }
 
-/** No object with getters of its own: each of those has its own shape in V8, which makes every use of it slow and keeps it from being collected. */
+/**
+ * This is a class because V8 gives each object literal with getters its own hidden class, which slows down
+ * every access and delays garbage collection.
+ */
 class Raft implements RaftReplica {
   readonly #raft: RaftState;
 
@@ -117,7 +121,10 @@ function dispatch(raft: RaftState, input: Input): void {
   }
 }
 
-/** A timeout fed before the deadline, because the host's timer was early or the deadline has moved, does nothing. */
+/**
+ * Handles a timeout. It does nothing before the deadline, which happens if the host's timer fired early or
+ * the deadline moved.
+ */
 function onTimeout(raft: RaftState): void {
   if (raft.deadline === undefined || raft.now < raft.deadline) return;
   if (raft.role === 'leader') heartbeat(raft);
@@ -186,7 +193,7 @@ function receive(raft: RaftState, unread: Message): void {
   handle(raft, message);
 }
 
-/** A PreVote, and the grant of one, name a term that nobody has entered yet (dissertation §9.6). */
+/** True for a PreVote or a granted PreVote, whose term has not been entered yet (dissertation §9.6). */
 function isAboutFuture(message: RaftMessage): boolean {
   return message.type === 'PreVote' || (message.type === 'PreVoteReply' && message.body.granted);
 }
@@ -228,7 +235,7 @@ function handle(raft: RaftState, message: RaftMessage): void {
   }
 }
 
-/** §5.1: what is of an earlier term is ignored. */
+/** Rejects a message from an earlier term and returns true if it did (§5.1). */
 function isStale(raft: RaftState, message: Message): boolean {
   if (message.term === raft.term) return false;
   refuse(raft, message.type, message.from, `term ${message.term} is behind ${raft.term}`);
@@ -236,8 +243,9 @@ function isStale(raft: RaftState, message: Message): boolean {
 }
 
 /**
- * A follower whose disk was replaced has forgotten which terms it has seen, so its answers confirm nobody and make no majority
- * until it is let in anew: else a leader of an old term could commit with it (rethinkdb #5289).
+ * Rejects a reply from a follower whose disk was replaced. That follower has forgotten which terms it has
+ * seen, so it must not count until it is added again. Otherwise, a leader from an old term could commit with
+ * its help (rethinkdb #5289).
  */
 function isOfOtherDisk(raft: RaftState, message: AppendEntriesReply | InstallSnapshotReply): boolean {
   const { from, type, body } = message;

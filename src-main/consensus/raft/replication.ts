@@ -1,10 +1,10 @@
 /**
  * The leader's side of log replication (§5.3), with the flow control of etcd-io/raft.
  *
- * A follower is probed, one message at a time, until the end of the common log is found; then entries are sent as they
- * come, a bounded window of messages ahead of the answers (dissertation §10.2.2). What was lost is found out by the next
- * heartbeat: it speaks of the entry before the next one, which the follower then lacks. A follower whose entries are
- * compacted gets the snapshot.
+ * The leader probes a follower one message at a time until it finds the last entry that both logs share. It
+ * then pipelines new entries within a bounded window (dissertation §10.2.2). The next heartbeat detects lost
+ * messages, because it refers to the last entry sent, which the follower then lacks. A follower that needs
+ * compacted entries receives a snapshot.
  */
 import { weightOf } from '../entry-weight.ts';
 import { isQuorum, membersOf } from '../members.ts';
@@ -30,7 +30,10 @@ import { advanceTransfer, checkTransfer } from './transfer.ts';
 
 const NO_ENTRIES: readonly Entry[] = [];
 
-/** Takes the leadership of the current term: reinitialises what it knows of the others and speaks to all of them at once. */
+/**
+ * Makes the candidate the leader of the current term. Resets the progress of every follower and contacts them
+ * all immediately.
+ */
 export function lead(raft: RaftState, reason: string): void {
   invariant(raft.role === 'candidate', 'only a candidate becomes leader');
   changeRole(raft, 'leader', reason);
@@ -69,7 +72,10 @@ function appendNoOp(raft: RaftState, index: LogIndex): void {
   sayAppended(raft, index, [{ data: '' }]);
 }
 
-/** The heartbeat timer fired: every follower hears from its leader, and a leader without a quorum goes. */
+/**
+ * Handles the heartbeat timer: contacts every follower, or steps down if CheckQuorum is on and the quorum is
+ * lost.
+ */
 export function heartbeat(raft: RaftState): void {
   armHeartbeat(raft);
   if (!keepsQuorum(raft)) return;
@@ -77,7 +83,7 @@ export function heartbeat(raft: RaftState): void {
   beginRound(raft);
   for (const progress of raft.progress.values()) {
     sendHeartbeat(raft, progress);
-    // What was sent ahead of the answers, or as a probe, is compacted by now: no heartbeat can ask whether it arrived.
+    // The last entry sent has been compacted, so a heartbeat can no longer check whether it arrived.
     if (progress.state !== 'snapshot' && progress.next <= raft.log.start.index) sendSnapshot(raft, progress);
     else resumeSnapshot(raft, progress);
   }
@@ -85,7 +91,10 @@ export function heartbeat(raft: RaftState): void {
   updateLease(raft, 'no quorum has answered in time');
 }
 
-/** CheckQuorum (dissertation §6.2). @returns whether it still leads */
+/**
+ * Steps down if CheckQuorum is on and no quorum was heard from recently (dissertation §6.2). Returns true if
+ * the node is still the leader.
+ */
 function keepsQuorum(raft: RaftState): boolean {
   if (!raft.rules.checksQuorum(raft)) return true;
   const { min } = raft.options.electionTimeoutMs;
@@ -95,7 +104,7 @@ function keepsQuorum(raft: RaftState): boolean {
   return false;
 }
 
-/** The first time in an office that there is somebody to speak to. */
+/** Starts the heartbeat timer and records it, once the leader has at least one follower. */
 export function startHeartbeats(raft: RaftState): void {
   armHeartbeat(raft);
   const { deadline } = raft;
@@ -108,7 +117,7 @@ function armHeartbeat(raft: RaftState): void {
   raft.deadline = raft.progress.size === 0 ? undefined : raft.now + raft.options.heartbeatMs;
 }
 
-/** Everybody is asked whether this is still their leader, without waiting for the timer. */
+/** Starts a heartbeat round immediately, to confirm leadership without waiting for the timer. */
 export function startRound(raft: RaftState): void {
   beginRound(raft);
   for (const progress of raft.progress.values()) sendHeartbeat(raft, progress);
@@ -120,7 +129,7 @@ export function beginRound(raft: RaftState): void {
   noteRoundSent(raft);
 }
 
-/** The reply is of the current term. */
+/** Handles an AppendEntries reply, which must be from the current term. */
 export function handleAppendEntriesReply(raft: RaftState, message: AppendEntriesReply): void {
   const progress = raft.progress.get(message.from);
   if (raft.role !== 'leader' || progress === undefined || message.body.round < progress.sinceRound) return;
@@ -136,7 +145,7 @@ export function handleAppendEntriesReply(raft: RaftState, message: AppendEntries
   sendPending(raft, progress);
 }
 
-/** The follower answered something that was sent in round `round`. */
+/** Records that the follower replied to a message from heartbeat round `round`. */
 export function noteHeard(raft: RaftState, progress: Progress, round: number): void {
   progress.heardAt = raft.now;
   if (round <= progress.answeredRound || round > raft.round) return;
@@ -154,19 +163,20 @@ export function noteMatch(raft: RaftState, progress: Progress, matchIndex: LogIn
   progress.match = Math.max(progress.match, matchIndex);
   progress.next = Math.max(progress.next, progress.match + 1);
   if (progress.state === 'probe' && matchIndex >= progress.next - 1) becomeReplicate(progress);
-  // Whatever the snapshot was for, the log reaches it again.
+  // The follower can catch up from the log again, so it no longer needs the snapshot.
   else if (progress.state === 'snapshot' && progress.match >= raft.log.start.index) becomeProbe(progress);
 }
 
 /**
- * A follower refused: go back to where its log may equal the leader's, a whole term at a time (§5.3, end).
+ * Handles a rejected AppendEntries by moving `next` back to where the logs may match, a whole term at a time
+ * (end of §5.3).
  *
- * @returns whether the refusal concerns what is being tried now
+ * @returns False if the rejection is stale and was ignored.
  */
 function backUp(raft: RaftState, progress: Progress, message: AppendEntriesReply): boolean {
   const { prevLogIndex, conflictIndex, conflictTerm, reason } = message.body;
   refuse(raft, 'AppendEntries', progress.peer, reason ?? 'no reason given');
-  // Refusals come late or twice; what the follower acknowledged before stays true.
+  // Rejections can be late or duplicated. Entries that the follower has already acknowledged remain valid.
   if (prevLogIndex <= progress.match || progress.state === 'snapshot') return false;
   if (progress.state === 'probe' && prevLogIndex !== progress.next - 1) return false;
   const hint = Math.min(prevLogIndex, hintOf(raft, prevLogIndex, conflictIndex, conflictTerm));
@@ -192,9 +202,9 @@ export function sayProgress(raft: RaftState, { peer, match, next, state, inFligh
 }
 
 /**
- * Sends what the follower lacks, as far as its window allows.
+ * Sends the entries that the follower lacks, within its flow control window.
  *
- * @returns whether anything was sent
+ * @returns True if anything was sent.
  */
 export function sendPending(raft: RaftState, progress: Progress): boolean {
   const { maxInflightMessages, maxInflightBytes } = raft.options;
@@ -217,7 +227,7 @@ export function sendPending(raft: RaftState, progress: Progress): boolean {
   return sent;
 }
 
-/** Size of the batch that `endOfBatch` measured last. */
+/** The size of the last batch that `endOfBatch` measured. */
 let batchWeight = 0;
 
 function endOfBatch(raft: RaftState, first: LogIndex): LogIndex {
@@ -232,13 +242,18 @@ function endOfBatch(raft: RaftState, first: LogIndex): LogIndex {
   return end;
 }
 
-/** Speaks of the entry before the next one to send; of none where that is compacted. */
+/**
+ * Sends an empty AppendEntries. `prevLogIndex` is the entry before `next`, or 0 if that entry is compacted.
+ */
 export function sendHeartbeat(raft: RaftState, progress: Progress): void {
   const prevLogIndex = progress.next - 1;
   sendAppendEntries(raft, progress, raft.log.knows(prevLogIndex) ? prevLogIndex : 0, NO_ENTRIES);
 }
 
-/** May leave before the leader's own write: its own copy counts only once it is durable. */
+/**
+ * Sends an AppendEntries. It may go out before the leader's own write, because the leader counts its copy
+ * only once it is durable.
+ */
 function sendAppendEntries(
   raft: RaftState,
   progress: Progress,

@@ -1,4 +1,4 @@
-/** Reads what an earlier incarnation wrote (see `persistence.ts`), and refuses what cannot be it. */
+/** Reads and validates the rows that an earlier incarnation wrote (see `persistence.ts`). */
 import type { ChainHash, Entry, NodeId, Row, SnapshotMark, Term } from '../replica.ts';
 import { readConfiguration } from '../configuration.ts';
 import type { LogStart } from '../status.ts';
@@ -16,9 +16,10 @@ interface SnapshotRow extends SnapshotMark {
 }
 
 /**
- * Fills `log` and returns the rest (term 0 on an empty disk). The rows may come in any order.
+ * Fills `log` and returns the rest of the persistent state. An empty disk gives term 0. The rows may be in
+ * any order.
  *
- * @throws Error that names the row when one is missing, malformed, or does not continue the chain of hashes
+ * @throws Error that names the row if one is missing, is malformed or breaks the hash chain.
  */
 export function restoreReplica(rows: readonly Row[], log: RaftLog): RestoredReplica {
   let meta: { term: Term; votedFor: NodeId | null } = { term: 0, votedFor: null };

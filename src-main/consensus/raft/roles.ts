@@ -1,4 +1,4 @@
-/** The rules for all servers of Figure 2: terms, and the way back to being a follower. */
+/** Term changes and stepping down, from the rules for all servers in Figure 2. */
 import { reasonFields, type Reason } from '../reasons.ts';
 import type { NodeId, Role, Term } from '../replica.ts';
 import { invariant } from '../invariant.ts';
@@ -6,18 +6,19 @@ import { endReads } from './reads.ts';
 import { mayVote, resetElectionTimer, type RaftState } from './state.ts';
 import { endTransfer } from './transfer.ts';
 
-/** A higher term was seen or started: the vote belongs to the old one and is gone. */
+/** Moves to a higher term and clears the vote, which belonged to the old term. */
 export function enterTerm(raft: RaftState, term: Term, reason: string): void {
   invariant(term > raft.term, 'the term never decreases');
   raft.out.transitions.push({ kind: 'term', from: raft.term, to: term, reason });
   raft.term = term;
   raft.votedFor = null;
-  // Rounds are counted anew each term: what answers one of an earlier term confirms nobody in this.
+  // Heartbeat rounds restart in each term, so a round from the old term must not be acknowledged in the new
+  // one.
   if (raft.incoming !== null) raft.incoming.round = 0;
   raft.metaChanged = true;
 }
 
-/** §5.1: whoever sees a higher term enters it as a follower. A running election timer keeps running. */
+/** Moves to a higher term as a follower (§5.1). An election timer that is already running is not reset. */
 export function stepDownTo(raft: RaftState, term: Term, reason: string): void {
   const wasLeader = raft.role === 'leader';
   if (wasLeader) leaveOffice(raft, reason);
@@ -27,7 +28,7 @@ export function stepDownTo(raft: RaftState, term: Term, reason: string): void {
   if (wasLeader) resetElectionTimer(raft);
 }
 
-/** A leader gives up its office within its term. */
+/** Makes a leader step down without changing its term. */
 export function stepDown(raft: RaftState, reason: string): void {
   invariant(raft.role === 'leader', 'only a leader steps down');
   leaveOffice(raft, reason);
@@ -36,12 +37,15 @@ export function stepDown(raft: RaftState, reason: string): void {
   resetElectionTimer(raft);
 }
 
-/** Follower, or learner without a vote. */
+/** Makes the node a follower, or a learner if it has no vote. */
 export function becomeFollower(raft: RaftState, reason: string): void {
   changeRole(raft, mayVote(raft) ? 'follower' : 'learner', reason);
 }
 
-/** Also says an election begun anew: a role transition from candidate to candidate. */
+/**
+ * Changes the role and records the transition. A candidate that starts another election is recorded as
+ * candidate to candidate.
+ */
 export function changeRole(raft: RaftState, to: Role, reason: string | Reason): void {
   const from = raft.role;
   if (from === to && to !== 'candidate' && to !== 'pre-candidate') return;
@@ -67,7 +71,10 @@ function leaveOffice(raft: RaftState, reason: string): void {
   }
 }
 
-/** What this leader appended and did not see committed may still commit under another leader, or vanish. */
+/**
+ * Tells clients that the outcome of this leader's uncommitted entries is unknown. The next leader may commit
+ * or discard them.
+ */
 function abandonProposals(raft: RaftState, reason: string): void {
   const { log, id, term, commitIndex } = raft;
   if (log.lastTerm !== term) return;

@@ -1,46 +1,53 @@
 /**
- * The decisions that safety and liveness hang on, each in one place and by its name. The replica asks this table instead of
- * deciding inline, so that a planted bug can stand in for one of them while a sound replica carries no trace of bugs.
+ * The decisions that Raft's safety and liveness depend on, as a table of named rules. The replica calls these
+ * instead of deciding inline, so a planted bug can replace one rule without adding any bug-specific code to
+ * the replica.
  */
 import type { Entry, LogIndex, StorageId } from '../replica.ts';
 import type { AppendEntries, AppendEntriesReply, PreVote, RequestVoteReply } from './messages.ts';
 import { sendReply, type RaftState } from './state.ts';
 
 export interface Rules {
-  /** Whether entry `index`, which a quorum holds, may be committed by counting. */
+  /** True if entry `index`, which a quorum has stored, may be committed by counting replicas. */
   mayCommit(raft: RaftState, index: LogIndex): boolean;
   sendVoteReply(raft: RaftState, message: RequestVoteReply): void;
   sendAppendReply(raft: RaftState, message: AppendEntriesReply): void;
-  /** A candidate hears from the leader of its own term. */
+  /** Called when a candidate hears from the leader of its own term. */
   stepDownInTerm(raft: RaftState): void;
-  /** The position in the message of the first entry that is not in the log; the log ends before it, or conflicts with it. */
+  /**
+   * Returns the position in the message of the first entry that is missing from the log or conflicts with it.
+   */
   firstNew(raft: RaftState, message: AppendEntries): number;
-  /** Why a leader may not change the membership yet; undefined if it may. */
+  /** Returns why the leader cannot change the membership yet, or undefined if it can. */
   refusalOfChange(raft: RaftState): string | undefined;
-  /** A configuration is in force as soon as it is in the log; else once it is applied. */
+  /**
+   * If true, a configuration becomes active when it is appended. Otherwise, it becomes active when it is
+   * applied.
+   */
   readonly adoptsOnAppend: boolean;
-  /** Whether a PreVote for a term that is over gets an answer, which tells the sender of the newer term. */
+  /** True if a PreVote for an old term gets a reply, which tells the sender the newer term. */
   answersOldPreVote(raft: RaftState, message: PreVote): boolean;
-  /** Whether leaders step down without a quorum and followers are loyal. */
+  /** True if CheckQuorum and leader stickiness are in effect. */
   checksQuorum(raft: RaftState): boolean;
-  /** The last entry that a log may keep when a snapshot of `index` is saved. */
+  /** Returns the last entry that the log keeps when a snapshot at `index` is saved. */
   lastKeptBySnapshot(raft: RaftState, index: LogIndex): LogIndex;
-  /** Whether reads asked for now need a round of heartbeats that begins now. */
+  /** True if a new read has to wait for a new heartbeat round. */
   readNeedsRound(raft: RaftState): boolean;
-  /** Whether a replica works on the disk that it is known by; a disk of which nobody says anything is taken at its word. */
+  /** True if the replica's disk is the one that the configuration expects, or if either id is unknown. */
   isOwnDisk(disk: StorageId | undefined, known: StorageId | undefined): boolean;
 }
 
 export const SOUND: Rules = {
-  // §5.4.2: entries of earlier terms commit only together with one of the leader's own (Figure 8).
+  // Entries from earlier terms commit only together with an entry from the leader's term (§5.4.2, Figure 8).
   mayCommit: (raft, index) => raft.log.termAt(index) === raft.term,
-  // Figure 2: term and vote are on stable storage before the answer.
+  // The term and vote must be on stable storage before the reply is sent (Figure 2).
   sendVoteReply: sendReply,
   sendAppendReply: sendReply,
-  // §5.2: the vote of this term is given, whatever role one falls back to.
+  // The node keeps its vote for this term, regardless of its role (§5.2).
   stepDownInTerm: () => undefined,
   firstNew: firstNewOrConflicting,
-  // One change at a time (§6), and none before an entry of the own term has committed (Ongaro, raft-dev, 2015-07-10).
+  // Allow one change at a time (§6), and none until the leader has committed an entry in its term (Ongaro,
+  // raft-dev, 2015-07-10).
   refusalOfChange(raft) {
     const { index } = raft.configurations[raft.configurations.length - 1]!;
     if (index > raft.commitIndex) return `the change of entry ${index} is not committed yet`;
@@ -49,16 +56,19 @@ export const SOUND: Rules = {
     return undefined;
   },
   adoptsOnAppend: true,
-  // etcd-io/etcd #8501: a pre-candidate of an older term would ask for ever.
+  // Without a reply, a pre-candidate in an older term would retry forever (etcd-io/etcd #8501).
   answersOldPreVote: () => true,
   checksQuorum: (raft) => raft.options.checkQuorum,
   lastKeptBySnapshot: (raft) => raft.log.lastIndex,
-  // Dissertation §6.4, step 3: leadership is confirmed after the read has arrived.
+  // Leadership must be confirmed after the read arrives (dissertation §6.4, step 3).
   readNeedsRound: () => true,
   isOwnDisk: (disk, known) => known === undefined || disk === undefined || known === disk,
 };
 
-/** Figure 2, AppendEntries 3 and 4: what is already there is left alone. */
+/**
+ * Returns the position of the first entry in the message that is not already in the log (Figure 2,
+ * AppendEntries steps 3 and 4).
+ */
 export function firstNewOrConflicting(raft: RaftState, message: AppendEntries): number {
   const { log } = raft;
   const { entries } = message.body;

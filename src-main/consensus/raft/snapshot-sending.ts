@@ -1,4 +1,7 @@
-/** The leader's side of InstallSnapshot (Figure 13): one chunk at a time, the next one where the follower says (§7). */
+/**
+ * The leader's side of InstallSnapshot (§7, Figure 13). It sends one chunk at a time, at the offset that the
+ * follower requests.
+ */
 import type { MachineAnswer } from '../replica.ts';
 import { isChunkDue, nextChunk } from '../snapshot-chunks.ts';
 import type { InstallSnapshotReply } from './messages.ts';
@@ -9,7 +12,7 @@ import { invariant } from '../invariant.ts';
 import type { RaftState } from './state.ts';
 import { advanceTransfer } from './transfer.ts';
 
-/** The follower lacks entries that are compacted. */
+/** Starts sending the snapshot to a follower that needs compacted entries. */
 export function sendSnapshot(raft: RaftState, progress: Progress): void {
   const { snapshot } = raft;
   invariant(snapshot !== null, 'a log is compacted only behind a snapshot');
@@ -19,7 +22,7 @@ export function sendSnapshot(raft: RaftState, progress: Progress): void {
   askForChunk(raft, progress);
 }
 
-/** An interval has passed: a chunk that got no answer for long is sent again. */
+/** Called on each heartbeat. Resends the pending chunk if it has timed out. */
 export function resumeSnapshot(raft: RaftState, progress: Progress): void {
   const { sending } = progress;
   if (sending === null) return;
@@ -39,12 +42,12 @@ export function handleChunk(
   const { snapshot } = raft;
   if (progress?.sending?.index !== answer.index) return;
   if (snapshot?.index !== answer.index) {
-    // A newer one has taken its place.
+    // A newer snapshot has replaced this one, so start again.
     sendSnapshot(raft, progress);
     return;
   }
   if (answer.kind === 'chunk-gone') {
-    // Asked for again after a while: nobody but the host can bring it back.
+    // Only the host can make the image available again. The request is retried after a timeout.
     say(raft, progress, 'abandoned', `the image of entry ${answer.index} cannot be read`);
     return;
   }
@@ -55,7 +58,7 @@ export function handleChunk(
   raft.out.send.push({ type: 'InstallSnapshot', from: raft.id, to: answer.peer, term: raft.term, body });
 }
 
-/** The reply is of the current term. */
+/** Handles an InstallSnapshot reply, which must be from the current term. */
 export function handleInstallSnapshotReply(raft: RaftState, message: InstallSnapshotReply): void {
   const progress = raft.progress.get(message.from);
   if (raft.role !== 'leader' || progress === undefined) return;

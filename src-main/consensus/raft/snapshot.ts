@@ -1,4 +1,4 @@
-/** Snapshots and what they let go of: saving, compaction (§7), and receiving one from the leader (Figure 13). */
+/** Saving snapshots, compacting the log (§7) and installing a snapshot from the leader (Figure 13). */
 import type { LogIndex, MachineAnswer, SnapshotMark } from '../replica.ts';
 import { incomingSnapshot, isSameSnapshot, takeChunk, type IncomingSnapshot } from '../snapshot-chunks.ts';
 import { followLeader } from './append.ts';
@@ -9,7 +9,7 @@ import type { InstallSnapshot } from './messages.ts';
 import { compactLog, dropLogBehind, replaceLog } from './persistence.ts';
 import { refuse, sendReply, type RaftState } from './state.ts';
 
-/** Everything up to `applied` has been applied: enough for a snapshot? */
+/** Saves a snapshot if enough entries were applied since the last one. */
 export function snapshotIfDue(raft: RaftState): void {
   const { snapshotEveryEntries } = raft.options;
   if (snapshotEveryEntries === 0) return;
@@ -26,13 +26,15 @@ export function snapshotByHand(raft: RaftState): void {
 }
 
 function save(raft: RaftState): void {
-  // A snapshot of the leader's may be on its way into the state machine.
+  // The state machine may be about to restore a snapshot from the leader.
   if (raft.savingSnapshot > 0 || raft.applied <= raft.log.start.index) return;
   raft.savingSnapshot = raft.applied;
   raft.out.machine.push({ kind: 'save-snapshot', index: raft.applied });
 }
 
-/** The image is durable: the log before it may go, but for what lagging followers may want (§7). */
+/**
+ * Called when a snapshot is durable. Compacts the log, but keeps recent entries for lagging followers (§7).
+ */
 export function handleSaved(
   raft: RaftState,
   { index, bytes }: Extract<MachineAnswer, { kind: 'snapshot-saved' }>,
@@ -48,7 +50,7 @@ export function handleSaved(
   compactLog(raft, index - raft.options.snapshotKeepEntries);
 }
 
-/** The message's term is not ahead of the replica's. */
+/** Handles a snapshot chunk. The message's term must not be higher than the replica's. */
 export function handleInstallSnapshot(raft: RaftState, message: InstallSnapshot): void {
   const { lastIndex, lastTerm, hash, configuration, offset, data, total, round } = message.body;
   if (message.term < raft.term) {
@@ -62,7 +64,7 @@ export function handleInstallSnapshot(raft: RaftState, message: InstallSnapshot)
   }
   if (!followLeader(raft, message)) return;
   if (holds(raft, lastIndex, lastTerm)) {
-    // A log that agrees there needs only be told that this is committed.
+    // The log already has this entry, so only the commit index needs to advance.
     advanceFollowerCommit(raft, lastIndex, lastIndex);
     answer(raft, message.from, { lastIndex, next: total, installed: true, round });
     return;
@@ -111,12 +113,15 @@ function sayReceiving(raft: RaftState, { mark, from, received, total }: Incoming
   });
 }
 
-/** The image is durable: the log gives way to it, in one write, and the state follows once that is durable too. */
+/**
+ * Called when a received snapshot is durable. It replaces the log in one write, and the state machine is
+ * restored once that write is durable too.
+ */
 export function handleKept(raft: RaftState, index: LogIndex): void {
   const { incoming } = raft;
   if (incoming?.mark.index !== index || !incoming.keeping) return;
   raft.incoming = null;
-  // The replica stood for election meanwhile, with the log it had.
+  // The replica has started an election in the meantime, based on its existing log.
   if (raft.role !== 'follower' && raft.role !== 'learner') return;
   const { mark, from, round, total } = incoming;
   const reply = { lastIndex: index, next: total, installed: true, round };

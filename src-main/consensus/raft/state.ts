@@ -1,4 +1,7 @@
-/** Everything a Raft replica knows, and what one step has decided so far. The rules work on this record. */
+/**
+ * The complete state of a Raft replica, including the effects collected in the current step. The protocol
+ * functions operate on this object.
+ */
 import { reasonFields, type Reason } from '../reasons.ts';
 import { isVoter } from '../members.ts';
 import type {
@@ -23,29 +26,29 @@ import type { RaftOptions } from './options.ts';
 import type { Progress } from './progress.ts';
 import type { Rules } from './rules.ts';
 
-/** A write that the host has not yet reported durable. */
+/** A write that the host has not yet reported as durable. */
 export interface PendingPersist {
   readonly id: PersistId;
-  /** The log is durable up to here once this write is, unless it is truncated meanwhile. */
+  /** The log is durable up to this index once the write completes. Truncation lowers it. */
   durableTo: LogIndex;
-  /** The term in which this write holds the replica's vote for itself, 0 if it holds none. */
+  /** The term of the replica's vote for itself if this write contains one, and otherwise 0. */
   readonly ownVoteInTerm: Term;
 }
 
-/** Reads that came together: this replica's own clients', or those of a follower. */
+/** A batch of reads, either from this node's clients or forwarded by a follower. */
 export interface ReadQuestion {
   readonly mode: ReadMode;
   readonly ids: readonly ReadId[];
   readonly asker?: { readonly peer: NodeId; readonly context: number };
 }
 
-/** Reads that wait until a quorum has answered the round. */
+/** Reads that wait for a quorum to acknowledge a heartbeat round. */
 export interface PendingReads extends ReadQuestion {
   readonly round: number;
   readonly atIndex: LogIndex;
 }
 
-/** Reads that a follower passed on to the leader. */
+/** Reads that a follower forwarded to the leader. */
 export interface ForwardedReads {
   readonly context: number;
   readonly ids: readonly ReadId[];
@@ -54,103 +57,129 @@ export interface ForwardedReads {
 export interface Transfer {
   readonly to: NodeId;
   readonly startedAt: Milliseconds;
-  /** TimeoutNow was sent: the lease is over. */
+  /** True once TimeoutNow has been sent. */
   sent: boolean;
 }
 
 export interface RaftState {
   readonly id: NodeId;
   readonly storageId: StorageId | undefined;
-  /** Replaced as a whole where somebody changes them in flight. */
+  /** The whole object is replaced when options change at runtime. */
   options: RaftOptions;
   readonly rules: Rules;
   readonly random: () => number;
-  /** What a leader knows of each voter, itself included; made once, because quorums are counted for each answer. */
+  /**
+   * Accessors for the leader's view of each voter, including itself. They are created once, because quorums
+   * are computed on every reply.
+   */
   readonly matchOf: (voter: NodeId) => LogIndex;
   readonly heardAtOf: (voter: NodeId) => Milliseconds;
   readonly answeredRoundOf: (voter: NodeId) => number;
 
   now: Milliseconds;
-  /** The election timeout of a follower or candidate, the next heartbeat of a leader; undefined without a vote. */
+  /**
+   * The election deadline of a follower or candidate, or a leader's next heartbeat. Undefined for a
+   * non-voter.
+   */
   deadline: Milliseconds | undefined;
-  /** The election timeout drawn last. */
+  /** The most recent random election timeout. */
   electionTimeoutMs: Milliseconds;
 
-  // Persistent (Figure 2)
+  // Persistent state (Figure 2)
   term: Term;
   votedFor: NodeId | null;
   readonly log: RaftLog;
-  /** The newest snapshot whose mark is on disk, or on its way there. */
+  /** The latest snapshot whose metadata is on disk or being written. */
   snapshot: SnapshotMark | null;
 
-  /** Never empty: by index, the last one is in force. The first is that of the snapshot, or of the beginning. */
+  /**
+   * The known configurations in log order. The first is the snapshot's or the initial one, and the last is
+   * active. Never empty.
+   */
   readonly configurations: ConfigurationEntry[];
 
-  // Volatile (Figure 2)
+  // Volatile state (Figure 2)
   role: Role;
   leader: NodeId | null;
   commitIndex: LogIndex;
-  /** The last entry given to the host to apply, or covered by the snapshot it was told to restore. */
+  /**
+   * The last entry that was given to the host to apply, or that is covered by a snapshot that the host must
+   * restore.
+   */
   handedOut: LogIndex;
-  /** The last entry that the host reported applied. */
+  /** The last entry that the host reported as applied. */
   applied: LogIndex;
-  /** The log is on disk up to here, as far as the host has said. */
+  /** The last entry that the host reported as durable. */
   durableIndex: LogIndex;
   readonly pendingPersists: PendingPersist[];
   lastPersistId: PersistId;
 
-  /** When a leader was last heard, or, for a fresh start, might have been (§6.4.1 of the dissertation). */
+  /**
+   * When the node last heard from a leader. After a restart, this is the latest time that it could have
+   * (dissertation §6.4.1).
+   */
   leaderHeardAt: Milliseconds;
-  /** A candidate's or pre-candidate's votes: true granted, false refused. In order of arrival. */
+  /** The replies that a candidate or pre-candidate has received, in order of arrival. True means granted. */
   readonly votes: Map<NodeId, boolean>;
-  /** This candidacy was asked for by the leader. */
+  /** True if the leader requested this election as part of a leadership transfer. */
   campaignTransfer: boolean;
 
-  // Leader
-  /** Everybody else who receives the log; empty unless leader. */
+  // Leader state
+  /** The progress of all other members. Empty unless this node is the leader. */
   readonly progress: Map<NodeId, Progress>;
-  /** The round of heartbeats sent last, and when each round that is not yet answered by a quorum was sent. */
+  /**
+   * The latest heartbeat round. `roundSentAt` holds the send time of each round that no quorum has
+   * acknowledged yet.
+   */
   round: number;
   readonly roundSentAt: { round: number; at: Milliseconds }[];
-  /** The newest round that a quorum has answered, and when it was sent; -Infinity before the first. */
+  /**
+   * The latest round that a quorum has acknowledged. `confirmedAt` is its send time, or -Infinity before the
+   * first one.
+   */
   confirmedRound: number;
   confirmedAt: Milliseconds;
   leaseHeld: boolean;
-  /** A transfer was begun in this term: whoever was told to time out may do so late, so there is no lease any more. */
+  /**
+   * True once a leadership transfer has started in this term. The TimeoutNow may arrive late, so the lease is
+   * no longer safe.
+   */
   leaseForfeited: boolean;
-  /** The round in which the leader parted from each member that it parted from. */
+  /** For each member that the leader has dropped, the heartbeat round in which it did so. */
   readonly partedIn: Map<NodeId, number>;
   uncommittedBytes: number;
   transfer: Transfer | null;
   readonly pendingReads: PendingReads[];
-  /** Reads that wait for the first commit of the own term. */
+  /** Reads that wait for the first commit in the leader's term. */
   readonly earlyReads: ReadQuestion[];
 
-  // Follower
+  // Follower state
   readonly forwardedReads: ForwardedReads[];
   lastReadContext: number;
   incoming: IncomingSnapshot | null;
-  /** The state machine is saving a snapshot of this entry; 0: none. */
+  /** The index of the snapshot that the state machine is saving, or 0 if there is none. */
   savingSnapshot: LogIndex;
 
   readonly out: Decisions;
-  /** This step has changed the term or the vote. */
+  /** True if this step changed the term or the vote. */
   metaChanged: boolean;
 }
 
-/** In force: the newest in the log, committed or not (§6). */
+/**
+ * Returns the active configuration, which is the latest one in the log, whether or not it is committed (§6).
+ */
 export function configurationOf(raft: RaftState): Configuration {
   return raft.configurations[raft.configurations.length - 1]!.configuration;
 }
 
-/** Has a vote: a voter, working on the disk that the configuration knows. */
+/** True if the node is a voter and has the disk that the configuration expects. */
 export function mayVote(raft: RaftState): boolean {
   return hasVoteIn(raft, configurationOf(raft));
 }
 
 /**
- * May stand for election: has a vote, or loses it by a change that is not known to be committed. Until it is, nobody else may have a
- * log that can win (dissertation §4.2.2, Figure 4.6).
+ * True if the node may start an election. That includes a voter whose removal is not known to be committed,
+ * because it may be the only node whose log can win (dissertation §4.2.2, Figure 4.6).
  */
 export function mayStand(raft: RaftState): boolean {
   for (let at = raft.configurations.length - 1; at >= 0; at--) {
@@ -167,12 +196,12 @@ function hasVoteIn(raft: RaftState, configuration: Configuration): boolean {
   );
 }
 
-/** Why somebody who does not lead has nothing to decide. */
+/** Describes the known leader, as the reason why this node cannot handle a request. */
 export function whoLeads({ leader, term }: RaftState): string {
   return leader === null ? `no leader known in term ${term}` : `${leader} leads term ${term}`;
 }
 
-/** Why a client must ask another node. */
+/** Returns the reason for redirecting a client to another node. */
 export function redirection(raft: RaftState): Reason {
   const reason = whoLeads(raft);
   return raft.leader === null || raft.leader === raft.id
@@ -180,17 +209,23 @@ export function redirection(raft: RaftState): Reason {
     : { reason, reasonCode: 'other-leader' };
 }
 
-/** Tells the trace what was refused and why. */
+/** Records a rejection and its reason in the trace. */
 export function refuse(raft: RaftState, what: string, peer: NodeId, reason: string | Reason): void {
   raft.out.transitions.push({ kind: 'refuse', what, peer, ...reasonFields(reason) });
 }
 
-/** Answers always wait for the disk: they speak of the term, the vote and the log, which must not be forgotten (Figure 2). */
+/**
+ * Queues a reply until pending writes are durable. Replies depend on the term, the vote and the log, which
+ * must survive a crash (Figure 2).
+ */
 export function sendReply(raft: RaftState, message: RaftMessage): void {
   raft.out.sendAfterPersist.push(message);
 }
 
-/** Draws a new election timeout and starts it, if there is a vote to win. Silent where the trace would drown: resets by heartbeats. */
+/**
+ * Restarts the election timer with a new random timeout, if the node may be a candidate. Set `silent` for
+ * frequent resets, such as on heartbeats, which would flood the trace.
+ */
 export function resetElectionTimer(raft: RaftState, silent = false): void {
   if (!mayStand(raft)) {
     raft.deadline = undefined;

@@ -1,4 +1,4 @@
-/** Handing the leadership to a chosen voter (dissertation §3.10). */
+/** Leadership transfer to a specific voter (dissertation §3.10). */
 import { isVoter } from '../members.ts';
 import type { NodeId } from '../replica.ts';
 import { hearsLeader, startElection } from './election.ts';
@@ -7,7 +7,10 @@ import { updateLease } from './reads.ts';
 import { sendPending } from './replication.ts';
 import { configurationOf, mayVote, refuse, whoLeads, type RaftState } from './state.ts';
 
-/** Brings the target's log up to date, then tells it to time out; meanwhile no proposal is taken. */
+/**
+ * Brings the target's log up to date and then sends it TimeoutNow. The leader rejects proposals during the
+ * transfer.
+ */
 export function transferLeadership(raft: RaftState, to: NodeId): void {
   const refusal = refusalOfTransfer(raft, to);
   if (refusal !== undefined) {
@@ -32,7 +35,7 @@ function refusalOfTransfer(raft: RaftState, to: NodeId): string | undefined {
   return undefined;
 }
 
-/** Sends TimeoutNow once the target has everything. */
+/** Sends TimeoutNow once the target has the whole log. */
 export function advanceTransfer(raft: RaftState): void {
   const { transfer } = raft;
   if (transfer === null || transfer.sent) return;
@@ -44,7 +47,10 @@ export function advanceTransfer(raft: RaftState): void {
   raft.out.send.push({ type: 'TimeoutNow', from: raft.id, to, term: raft.term, body: {} });
 }
 
-/** Gives up after the shortest election timeout: by then the target would have won (dissertation §3.10). */
+/**
+ * Aborts a transfer after the minimum election timeout, by which time the target should have won
+ * (dissertation §3.10).
+ */
 export function checkTransfer(raft: RaftState): void {
   const { transfer } = raft;
   if (transfer === null) return;
@@ -72,8 +78,8 @@ export function handleTimeoutNow(raft: RaftState, message: TimeoutNow): void {
 }
 
 /**
- * Why a replica may not stand for election or forget its leader now, though an operator asks for it: a lease may rest on its
- * promise to wait (dissertation §6.4.1).
+ * Returns why the replica cannot start an election or forget its leader on an operator's request, or
+ * undefined if it can. The leader's lease may depend on this replica (dissertation §6.4.1).
  */
 export function promiseToLeader(raft: RaftState): string | undefined {
   if (raft.options.reads !== 'lease' || !hearsLeader(raft)) return undefined;
