@@ -14,34 +14,32 @@ export interface BugNote {
 }
 
 export const BUG_NOTES: Readonly<Record<PlantedBug, BugNote>> = {
-  'accept-below-promise': { mistake: 'An acceptor does not hold an Accept against what it has promised.' },
+  'accept-below-promise': { mistake: 'An acceptor does not check an Accept against its promise.' },
   'accept-keeps-promise': {
-    mistake: 'Accepting a value, or hearing a leader, does not raise the promise.',
+    mistake: 'Accepting a value or receiving a heartbeat does not raise the promise.',
     seen: 'Seen in ScyllaDB.',
   },
   'ack-before-durable': {
     mistake: 'A follower acknowledges entries before they are on its disk.',
-    seen: 'Seen in etcd, in a cluster of one member, which told its client too early.',
+    seen: 'Seen in etcd, where a single-member cluster replied to its client too early.',
   },
   'adopts-any-value': {
     mistake:
-      'A new leader takes the first value that it is told of for a slot, not that of the highest ballot.',
+      'A new leader adopts the first value reported for a slot instead of the one with the highest ballot.',
     seen: 'Seen in OCons.',
   },
   'append-truncates-match': {
-    mistake:
-      'A follower removes whatever stands behind an AppendEntries, also where it agrees with the message.',
+    mistake: 'A follower truncates its log on AppendEntries, even where its entries match the message.',
     seen: 'Seen in hashicorp/raft and akka-raft.',
     alsoBreaks: ['liveness'],
   },
   'applied-not-atomic': {
-    mistake:
-      'The index up to which entries are applied is stored in a transaction of its own, before the state that they lead to.',
+    mistake: 'The applied index is stored in a separate transaction, before the state that it describes.',
     seen: 'Seen in etcd.',
   },
   'ballot-reused': {
-    mistake: 'A candidate keeps the number of its ballot in memory alone.',
-    seen: 'Somebody asked whether phxpaxos does; it does not.',
+    mistake: 'A candidate keeps its ballot number only in memory.',
+    seen: 'Suspected in phxpaxos, which turned out not to have it.',
   },
   'change-without-own-commit': {
     mistake: 'A leader changes the membership before it has committed an entry of its own term.',
@@ -49,69 +47,69 @@ export const BUG_NOTES: Readonly<Record<PlantedBug, BugNote>> = {
   },
   'commit-old-term': {
     mistake:
-      'A leader commits an entry of an earlier term because a majority has it (Figure 8 of the paper).',
+      'A leader commits an entry from an earlier term because a majority has stored it (Figure 8 of the Raft paper).',
     seen: 'Seen in logcabin, async-raft and PySyncObj.',
   },
   'compaction-forgets': {
-    mistake: 'An acceptor that has compacted a slot tells of it as if nothing had ever been accepted there.',
-    seen: 'Seen in ScyllaDB, where what was accepted expires.',
+    mistake: 'An acceptor reports a compacted slot as if it had never accepted a value there.',
+    seen: 'Seen in ScyllaDB, where accepted values expire.',
   },
   'config-at-apply': {
     mistake:
-      'A configuration is in force once it is applied and not once it is in the log, and nothing guards the time in between.',
-    seen: 'Seen in valkey, and described for etcd, which has such guards.',
+      'A configuration becomes active when it is applied instead of when it is appended, with no safeguard in between.',
+    seen: 'Seen in valkey, and described for etcd, which has such safeguards.',
     alsoBreaks: ['liveness'],
   },
   'gap-applied-over': {
-    mistake: 'A node that lacks a slot which is chosen applies nothing for it and goes on.',
-    seen: 'Near it came oxia, where a follower acknowledged what stood behind a gap.',
+    mistake: 'A node that is missing a chosen slot skips it and continues to apply later slots.',
+    seen: 'A similar bug was seen in oxia, where a follower acknowledged entries after a gap.',
     alsoBreaks: ['learned-was-chosen'],
   },
   'learns-by-index': {
     mistake:
-      'A node that hears up to where all is chosen takes whatever it holds there for the chosen values, whichever ballot they are of.',
+      'A node that learns which slots are chosen assumes that its own values in those slots are the chosen ones, regardless of their ballot.',
   },
   'no-check-quorum': {
     mistake:
-      'Followers vote for anybody at any time, and leaders stay without a majority, although CheckQuorum is on.',
-    seen: 'Seen in CockroachDB up to 23.1, which had switched CheckQuorum off.',
+      'Followers vote for any candidate at any time, and leaders without a majority do not step down, even though CheckQuorum is on.',
+    seen: 'Seen in CockroachDB up to 23.1, which had CheckQuorum turned off.',
   },
   'prevote-deadlock': {
-    mistake: 'Who asks for a PreVote in a term that is over gets no answer.',
+    mistake: 'A PreVote request for an old term gets no reply.',
     seen: 'Seen in etcd.',
   },
-  'promise-not-durable': { mistake: 'A Promise leaves before it is on disk.' },
+  'promise-not-durable': { mistake: 'A Promise is sent before it is on disk.' },
   'promise-omits-chosen': {
-    mistake: 'An acceptor leaves the slots that it knows to be chosen out of its Promise.',
+    mistake: 'An acceptor omits slots that it knows are chosen from its Promise.',
     seen: 'Found by reading the code of paxi.',
   },
   'retry-applies-twice': {
-    mistake: 'The state machine has no sessions, so an operation that is sent again is applied again.',
+    mistake: 'The state machine has no client sessions, so a retried operation is applied again.',
     seen: 'Seen in jetcd 0.8.2 by Jepsen.',
   },
   'snapshot-drops-log': {
-    mistake: 'Saving a snapshot also removes newer entries, unless the node knows them to be committed.',
+    mistake: 'Saving a snapshot also removes newer entries, unless the node knows that they are committed.',
     seen: 'Seen in camunda, when a snapshot came from the leader.',
     alsoBreaks: ['committed-is-durable', 'leader-append-only'],
   },
   'stale-promise': {
-    mistake: 'A candidate also counts promises that it was given for an earlier ballot of its own.',
+    mistake: 'A candidate also counts promises that it received for one of its earlier ballots.',
     seen: 'Seen in MyPaxos.',
   },
   'stale-read': {
-    mistake: 'A ReadIndex relies on an earlier round of heartbeats.',
-    seen: 'Near it came etcd, where a retry could take the answer to an earlier question.',
+    mistake: 'A ReadIndex read relies on an earlier heartbeat round.',
+    seen: 'A similar bug was seen in etcd, where a retry could use the reply to an earlier request.',
   },
   'step-down-clears-vote': {
-    mistake: 'A candidate that falls back to follower within its term forgets its vote.',
+    mistake: 'A candidate that reverts to follower in the same term forgets its vote.',
     seen: 'Seen in CCF.',
   },
   'vote-not-durable': {
-    mistake: 'The answer to a RequestVote leaves before the vote is on disk.',
+    mistake: 'The reply to a RequestVote is sent before the vote is on disk.',
     seen: 'Seen in PySyncObj and robustmq.',
   },
   'wiped-node-rejoins': {
-    mistake: 'A node that comes back with an empty disk votes as if it were the old one.',
+    mistake: 'A node that restarts with an empty disk votes as if it still had its old one.',
     seen: 'Seen in rethinkdb.',
   },
 };

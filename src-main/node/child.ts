@@ -30,7 +30,7 @@ export interface Parent<Message> {
 export function connectToParent<Message extends { readonly kind: string }>(
   duties: ChildDuties,
 ): Parent<Message> {
-  const { say, leave } = forkedByLab<Message | Failed>(() => duties.end('the lab is gone'));
+  const { say, leave } = forkedByLab<Message | Failed>(() => duties.end('the lab has exited'));
   let failing = false;
   const fail = (error: unknown): void => {
     if (failing) return;
@@ -45,7 +45,7 @@ export function connectToParent<Message extends { readonly kind: string }>(
   process.on('uncaughtException', fail);
   process.on('unhandledRejection', fail);
   process.on('SIGTERM', () => {
-    duties.end('asked to by a signal');
+    duties.end('received a termination signal');
     process.exit(0);
   });
   return { say, fail };

@@ -27,7 +27,7 @@ process.on('message', (message: ToNode) => {
 async function obey(message: ToNode): Promise<void> {
   switch (message.kind) {
     case 'start': {
-      if (node !== undefined) throw new Error('this node process has been started already');
+      if (node !== undefined) throw new Error('this node process has already been started');
       const running = await LOAD_PROTOCOL[message.protocol]();
       node = new NodeProcess(message, running);
       whenBusy(() => node?.applied ?? 0, compileSoon);
@@ -53,7 +53,7 @@ async function obey(message: ToNode): Promise<void> {
       node?.readdress(message.members);
       return;
     case 'stop':
-      node?.stop('asked to by the lab');
+      node?.stop('stopped by the lab');
       process.exit(0);
   }
 }

@@ -36,7 +36,7 @@ export function obeyOperator(raft: RaftState, command: OperatorInput): void {
 
 function campaignByHand(raft: RaftState): void {
   const refusal =
-    raft.role === 'leader' ? `${raft.id} leads term ${raft.term} already` : promiseToLeader(raft);
+    raft.role === 'leader' ? `${raft.id} is already the leader of term ${raft.term}` : promiseToLeader(raft);
   if (refusal !== undefined) {
     refuse(raft, 'campaign', raft.id, refusal);
     return;
@@ -44,7 +44,7 @@ function campaignByHand(raft: RaftState): void {
   // Drop leader stickiness, so that a quorum of nodes given this command can elect a new leader (as in
   // etcd-io/raft).
   raft.leaderHeardAt = -Infinity;
-  campaign(raft, 'an operator asked for an election');
+  campaign(raft, 'an operator requested an election');
 }
 
 /**
@@ -54,7 +54,7 @@ function campaignByHand(raft: RaftState): void {
 function forgetLeader(raft: RaftState): void {
   const refusal =
     raft.role === 'leader'
-      ? `${raft.id} leads term ${raft.term}`
+      ? `${raft.id} is the leader of term ${raft.term}`
       : raft.leader === null
         ? whoLeads(raft)
         : promiseToLeader(raft);

@@ -92,7 +92,7 @@ export function replaceLog(raft: RaftState, mark: SnapshotMark): void {
 
 function putSnapshot(raft: RaftState): void {
   const { snapshot } = raft;
-  invariant(snapshot !== null, 'the mark of a snapshot is written once there is one');
+  invariant(snapshot !== null, 'a snapshot exists when its metadata is written');
   raft.out.puts.push({ space: 'snapshot', key: 0, value: { ...snapshot, start: raft.log.start } });
 }
 
@@ -118,7 +118,7 @@ export function takePersist(raft: RaftState): Persist | undefined {
  * @returns True if this made the replica's vote for itself in the current term durable.
  */
 export function notePersisted(raft: RaftState, id: PersistId): boolean {
-  invariant(id <= raft.lastPersistId, 'only writes that were asked for are reported durable');
+  invariant(id <= raft.lastPersistId, 'only requested writes are reported as durable');
   let ownVote = false;
   let pending = raft.pendingPersists[0];
   while (pending !== undefined && pending.id <= id) {

@@ -32,7 +32,9 @@ const MUTATIONS = {
   'change-without-own-commit': {
     refusalOfChange(raft) {
       const { index } = raft.configurations[raft.configurations.length - 1]!;
-      return index > raft.commitIndex ? `the change of entry ${index} is not committed yet` : undefined;
+      return index > raft.commitIndex
+        ? `the membership change in entry ${index} is not committed yet`
+        : undefined;
     },
   },
   /** A configuration becomes active only when it is applied, with no safeguard until then (valkey #3926). */

@@ -13,7 +13,7 @@ export function propose(raft: RaftState, proposals: readonly Proposal[]): void {
     return;
   }
   if (raft.transfer !== null) {
-    refuseProposals(raft, proposals, `the leadership is being handed to ${raft.transfer.to}`);
+    refuseProposals(raft, proposals, `leadership is being transferred to ${raft.transfer.to}`);
     return;
   }
   const taken = withinLimit(raft, proposals);
@@ -22,7 +22,7 @@ export function propose(raft: RaftState, proposals: readonly Proposal[]): void {
     refuseProposals(
       raft,
       proposals.slice(taken.length),
-      `more than ${limit} characters would be uncommitted`,
+      `uncommitted entries would exceed the limit of ${limit} characters`,
     );
   }
   if (taken.length === 0) return;

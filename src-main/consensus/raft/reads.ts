@@ -33,7 +33,7 @@ export function read(raft: RaftState, reads: readonly ReadRequest[]): void {
     const ids = reads.filter((each) => each.mode === mode).map(({ id }) => id);
     if (ids.length === 0) continue;
     if (mode === 'lease' && raft.options.reads !== 'lease') {
-      refuseReads(raft, { mode, ids }, 'lease reads need the option reads: lease, and with it checkQuorum');
+      refuseReads(raft, { mode, ids }, 'lease reads require the options reads: lease and checkQuorum');
     } else if (raft.role === 'leader') ask(raft, { mode, ids });
     else forward(raft, { mode, ids });
   }
@@ -90,7 +90,7 @@ export function noteRoundAnswered(raft: RaftState): void {
   while (passed < sent.length && sent[passed]!.round <= confirmed) passed++;
   if (passed > 0) raft.confirmedAt = sent[passed - 1]!.at;
   sent.splice(0, passed);
-  updateLease(raft, `a quorum answered round ${confirmed}`);
+  updateLease(raft, `a quorum acknowledged heartbeat round ${confirmed}`);
   const pending = raft.pendingReads;
   let answered = 0;
   while (answered < pending.length && pending[answered]!.round <= confirmed) answered++;
@@ -136,7 +136,7 @@ function forward(raft: RaftState, question: ReadQuestion): void {
     refuseReads(
       raft,
       { mode: 'read-index', ids },
-      `${leader} has left ${FORWARDED_MAX} questions unanswered`,
+      `${leader} has not answered the last ${FORWARDED_MAX} ReadIndex requests`,
     );
   }
   sayAsked(raft, question, 0);
@@ -155,7 +155,7 @@ function nextContext(raft: RaftState): number {
 export function handleReadIndex(raft: RaftState, message: ReadIndex): void {
   const asker = { peer: message.from, context: message.body.context };
   if (raft.role === 'leader') ask(raft, { mode: 'read-index', ids: [], asker });
-  else answer(raft, asker, { index: null, reason: `${raft.id} does not lead term ${raft.term}` });
+  else answer(raft, asker, { index: null, reason: `${raft.id} is not the leader of term ${raft.term}` });
 }
 
 function answer(
@@ -173,7 +173,7 @@ export function handleReadIndexReply(raft: RaftState, message: ReadIndexReply): 
   if (at === -1) return;
   const { ids } = raft.forwardedReads.splice(at, 1)[0]!;
   if (index === null) {
-    refuseReads(raft, { mode: 'read-index', ids }, reason ?? `${message.from} refused`);
+    refuseReads(raft, { mode: 'read-index', ids }, reason ?? `${message.from} rejected the request`);
     return;
   }
   raft.out.transitions.push({

@@ -86,7 +86,7 @@ class Raft implements RaftReplica {
 
   step(input: Input, now: Milliseconds): Effects {
     const raft = this.#raft;
-    invariant(now >= raft.now, "a node's clock never decreases between two steps");
+    invariant(now >= raft.now, "a node's clock never goes backwards between two steps");
     raft.now = now;
     dispatch(raft, input);
     return effectsOf(raft);
@@ -130,7 +130,7 @@ function onTimeout(raft: RaftState): void {
   if (raft.role === 'leader') heartbeat(raft);
   else
     campaign(raft, {
-      reason: `election timeout ${Math.round(raft.electionTimeoutMs)} ms`,
+      reason: `election timeout after ${Math.round(raft.electionTimeoutMs)} ms`,
       reasonCode: 'election-timeout',
     });
 }
@@ -143,7 +143,7 @@ function onPersisted(raft: RaftState, id: number): void {
 }
 
 function onApplied(raft: RaftState, index: LogIndex): void {
-  invariant(index <= raft.handedOut, 'only entries that were handed out are applied');
+  invariant(index <= raft.handedOut, 'the host applies only entries that the replica returned');
   const from = raft.applied + 1;
   raft.applied = Math.max(raft.applied, index);
   adoptApplied(raft, from, raft.applied);
@@ -173,7 +173,7 @@ function onMachine(raft: RaftState, answer: MachineAnswer): void {
 function receive(raft: RaftState, unread: Message): void {
   const { from, to, type, term } = unread;
   if (to !== raft.id || from === raft.id) {
-    refuse(raft, type, from, `not a message from another node to ${raft.id}`);
+    refuse(raft, type, from, `the message is not addressed to ${raft.id} by another node`);
     return;
   }
   const message = readRaftMessage(unread);
@@ -189,7 +189,7 @@ function receive(raft: RaftState, unread: Message): void {
     }
   }
   if (term > raft.term && !isAboutFuture(message))
-    stepDownTo(raft, term, `${type} of term ${term} from ${from}`);
+    stepDownTo(raft, term, `${type} for term ${term} from ${from}`);
   handle(raft, message);
 }
 
@@ -238,7 +238,12 @@ function handle(raft: RaftState, message: RaftMessage): void {
 /** Rejects a message from an earlier term and returns true if it did (§5.1). */
 function isStale(raft: RaftState, message: Message): boolean {
   if (message.term === raft.term) return false;
-  refuse(raft, message.type, message.from, `term ${message.term} is behind ${raft.term}`);
+  refuse(
+    raft,
+    message.type,
+    message.from,
+    `term ${message.term} is older than the current term ${raft.term}`,
+  );
   return true;
 }
 
@@ -251,7 +256,12 @@ function isOfOtherDisk(raft: RaftState, message: AppendEntriesReply | InstallSna
   const { from, type, body } = message;
   const known = configurationOf(raft).storage[from];
   if (raft.rules.isOwnDisk(body.disk, known)) return false;
-  refuse(raft, type, from, `${from} is known by the disk ${known}, and this is ${body.disk}`);
+  refuse(
+    raft,
+    type,
+    from,
+    `the configuration expects ${from} to have disk ${known}, but it has disk ${body.disk}`,
+  );
   return true;
 }
 

@@ -88,7 +88,7 @@ export function heartbeat(raft: RaftState): void {
     else resumeSnapshot(raft, progress);
   }
   noteRoundAnswered(raft);
-  updateLease(raft, 'no quorum has answered in time');
+  updateLease(raft, 'no quorum replied in time');
 }
 
 /**
@@ -100,7 +100,7 @@ function keepsQuorum(raft: RaftState): boolean {
   const { min } = raft.options.electionTimeoutMs;
   const since = raft.now - min;
   if (isQuorum(configurationOf(raft), (voter) => raft.heardAtOf(voter) > since)) return true;
-  stepDown(raft, `no quorum heard for ${min} ms`);
+  stepDown(raft, `has not heard from a quorum for ${min} ms`);
   return false;
 }
 
@@ -155,7 +155,7 @@ export function noteHeard(raft: RaftState, progress: Progress, round: number): v
 
 export function noteMatch(raft: RaftState, progress: Progress, matchIndex: LogIndex): void {
   if (matchIndex > raft.log.lastIndex) {
-    const reason = `match ${matchIndex} is beyond the log, which ends at ${raft.log.lastIndex}`;
+    const reason = `match index ${matchIndex} is beyond the leader's log, which ends at ${raft.log.lastIndex}`;
     refuse(raft, 'AppendEntriesReply', progress.peer, reason);
     return;
   }

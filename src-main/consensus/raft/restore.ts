@@ -29,7 +29,7 @@ export function restoreReplica(rows: readonly Row[], log: RaftLog): RestoredRepl
     if (row.space === 'log') logRows.push(row);
     else if (row.space === 'meta' && row.key === 0) meta = readMeta(row.value);
     else if (row.space === 'snapshot' && row.key === 0) snapshot = readSnapshot(row.value);
-    else throw new Error(`Row ${row.space}/${row.key} is none of Raft's`);
+    else throw new Error(`Row ${row.space}/${row.key} is not a Raft row`);
   }
   if (snapshot !== null) log.restartAt(snapshot.start);
   logRows.sort((left, right) => left.key - right.key);
@@ -40,15 +40,13 @@ export function restoreReplica(rows: readonly Row[], log: RaftLog): RestoredRepl
 
 function assertConsistent(term: Term, snapshot: SnapshotRow | null, log: RaftLog): void {
   if (log.lastTerm > term)
-    throw new Error(`Row meta/0 says term ${term}, but the log holds an entry of term ${log.lastTerm}`);
+    throw new Error(`Row meta/0 holds term ${term}, but the log has an entry from term ${log.lastTerm}`);
   if (snapshot === null) return;
   const { index, hash } = snapshot;
   if (index > log.lastIndex)
-    throw new Error(`Row log/${log.lastIndex + 1} is missing: the snapshot is of entry ${index}`);
+    throw new Error(`Row log/${log.lastIndex + 1} is missing: the snapshot is at entry ${index}`);
   if (log.hashAt(index) !== hash)
-    throw new Error(
-      `Row snapshot/0 says chain hash ${hash} at entry ${index}, but the log gives ${log.hashAt(index)}`,
-    );
+    throw new Error(`Row snapshot/0 does not match the log: their chain hashes differ at entry ${index}`);
 }
 
 function withoutStart({ index, term, hash, configuration }: SnapshotRow): SnapshotMark {
@@ -74,7 +72,7 @@ function readSnapshot(value: unknown): SnapshotRow {
     isNatural(from['hash']) &&
     from['index'] <= index;
   if (!sound)
-    throw new Error('Row snapshot/0 is malformed: it needs index, term, hash and where the log starts');
+    throw new Error('Row snapshot/0 is malformed: it needs index, term, hash and the start of the log');
   const known = { index: from['index'], term: from['term'], hash: from['hash'] } as LogStart;
   return { index, term, hash, configuration: readConfiguration(configuration), start: known };
 }
@@ -82,7 +80,7 @@ function readSnapshot(value: unknown): SnapshotRow {
 function restoreEntry(row: Row, log: RaftLog): void {
   const name = `log/${row.key}`;
   const index = log.lastIndex + 1;
-  if (row.key !== index) throw new Error(`Row log/${index} is missing: the next one found is ${name}`);
+  if (row.key !== index) throw new Error(`Row log/${index} is missing: the next row is ${name}`);
   const { term, kind, data, id, hash } = fieldsOf(row.value, name);
   const typed =
     isNatural(term) &&
@@ -94,13 +92,11 @@ function restoreEntry(row: Row, log: RaftLog): void {
   const entry: Entry = id === undefined ? { index, term, kind, data } : { index, term, kind, data, id };
   const found: ChainHash = log.append(entry);
   if (found !== hash)
-    throw new Error(
-      `Row ${name} does not continue the log before it: it says chain hash ${String(hash)}, but the entries give ${found}`,
-    );
+    throw new Error(`Row ${name} does not follow from the earlier entries: its chain hash does not match`);
 }
 
 function fieldsOf(value: unknown, name: string): { readonly [field: string]: unknown } {
   if (typeof value !== 'object' || value === null)
-    throw new Error(`Row ${name} is malformed: it holds no record`);
+    throw new Error(`Row ${name} is malformed: it is not an object`);
   return value as { readonly [field: string]: unknown };
 }

@@ -64,7 +64,7 @@ export function changeLeader(raft: RaftState, leader: NodeId | null): void {
 
 function leaveOffice(raft: RaftState, reason: string): void {
   abandonProposals(raft, reason);
-  if (raft.transfer !== null) endTransfer(raft, `${raft.id} leads no more`);
+  if (raft.transfer !== null) endTransfer(raft, `${raft.id} is no longer the leader`);
   if (raft.leaseHeld) {
     raft.leaseHeld = false;
     raft.out.transitions.push({ kind: 'lease', held: false, forMs: 0, reason });
@@ -88,7 +88,7 @@ function abandonProposals(raft: RaftState, reason: string): void {
       raft.out.replies.push({
         kind: 'uncertain',
         id: entry.id,
-        reason: `${id} lost the leadership of term ${term}: ${reason}`,
+        reason: `${id} is no longer the leader of term ${term}: ${reason}`,
       });
     }
   }

@@ -50,9 +50,9 @@ export const SOUND: Rules = {
   // raft-dev, 2015-07-10).
   refusalOfChange(raft) {
     const { index } = raft.configurations[raft.configurations.length - 1]!;
-    if (index > raft.commitIndex) return `the change of entry ${index} is not committed yet`;
+    if (index > raft.commitIndex) return `the membership change in entry ${index} is not committed yet`;
     if (raft.log.termAt(raft.commitIndex) !== raft.term)
-      return `no entry of term ${raft.term} is committed yet`;
+      return `the leader has not yet committed an entry in term ${raft.term}`;
     return undefined;
   },
   adoptsOnAppend: true,

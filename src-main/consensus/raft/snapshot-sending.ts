@@ -15,7 +15,7 @@ import { advanceTransfer } from './transfer.ts';
 /** Starts sending the snapshot to a follower that needs compacted entries. */
 export function sendSnapshot(raft: RaftState, progress: Progress): void {
   const { snapshot } = raft;
-  invariant(snapshot !== null, 'a log is compacted only behind a snapshot');
+  invariant(snapshot !== null, 'a compacted log always has a snapshot');
   becomeSnapshot(progress, snapshot.index, snapshot.term);
   sayProgress(raft, progress);
   say(raft, progress, 'sending');
@@ -48,7 +48,7 @@ export function handleChunk(
   }
   if (answer.kind === 'chunk-gone') {
     // Only the host can make the image available again. The request is retried after a timeout.
-    say(raft, progress, 'abandoned', `the image of entry ${answer.index} cannot be read`);
+    say(raft, progress, 'abandoned', `the snapshot at entry ${answer.index} cannot be read`);
     return;
   }
   const { offset, data, total } = answer;

@@ -19,9 +19,16 @@ export function snapshotIfDue(raft: RaftState): void {
 export function snapshotByHand(raft: RaftState): void {
   const index = raft.snapshot?.index ?? 0;
   if (raft.savingSnapshot > 0)
-    refuse(raft, 'snapshot', raft.id, `one of entry ${raft.savingSnapshot} is being saved`);
+    refuse(raft, 'snapshot', raft.id, `a snapshot at entry ${raft.savingSnapshot} is already being saved`);
   else if (raft.applied <= index)
-    refuse(raft, 'snapshot', raft.id, `nothing was applied since the one of entry ${index}`);
+    refuse(
+      raft,
+      'snapshot',
+      raft.id,
+      index === 0
+        ? 'nothing has been applied yet'
+        : `nothing has been applied since the snapshot at entry ${index}`,
+    );
   else save(raft);
 }
 
@@ -58,7 +65,7 @@ export function handleInstallSnapshot(raft: RaftState, message: InstallSnapshot)
       raft,
       message.from,
       { lastIndex, next: 0, installed: false, round },
-      `term ${message.term} is behind ${raft.term}`,
+      `term ${message.term} is older than the current term ${raft.term}`,
     );
     return;
   }
@@ -92,7 +99,7 @@ function takeUp(raft: RaftState, mark: SnapshotMark, total: number): IncomingSna
   if (incoming !== null && isSameSnapshot(incoming, mark, total)) return incoming;
   if (incoming !== null) {
     const { index, term, hash } = incoming.mark;
-    const reason = `one of entry ${mark.index} comes instead`;
+    const reason = `replaced by a snapshot at entry ${mark.index}`;
     raft.out.transitions.push({ kind: 'snapshot', stage: 'abandoned', index, term, hash, reason });
   }
   raft.incoming = incomingSnapshot(mark, total);
@@ -175,7 +182,7 @@ function answer(
       raft,
       'InstallSnapshot',
       to,
-      `${reason} (own log ${logPosition(raft.log.lastIndex, raft.log.lastTerm)})`,
+      `${reason} (the local log ends at ${logPosition(raft.log.lastIndex, raft.log.lastTerm)})`,
     );
   sendReply(raft, { type: 'InstallSnapshotReply', from: raft.id, to, term: raft.term, body: whole });
 }

@@ -198,7 +198,7 @@ function hasVoteIn(raft: RaftState, configuration: Configuration): boolean {
 
 /** Describes the known leader, as the reason why this node cannot handle a request. */
 export function whoLeads({ leader, term }: RaftState): string {
-  return leader === null ? `no leader known in term ${term}` : `${leader} leads term ${term}`;
+  return leader === null ? `no leader is known in term ${term}` : `${leader} is the leader of term ${term}`;
 }
 
 /** Returns the reason for redirecting a client to another node. */

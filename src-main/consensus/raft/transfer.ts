@@ -17,11 +17,11 @@ export function transferLeadership(raft: RaftState, to: NodeId): void {
     refuse(raft, 'transfer-leadership', raft.id, refusal);
     return;
   }
-  if (raft.transfer !== null) endTransfer(raft, `handing over to ${to} instead`);
+  if (raft.transfer !== null) endTransfer(raft, `transferring leadership to ${to} instead`);
   raft.transfer = { to, startedAt: raft.now, sent: false };
   raft.leaseForfeited = true;
-  raft.out.transitions.push({ kind: 'transfer', stage: 'started', to, reason: 'an operator asked for it' });
-  updateLease(raft, `handing over to ${to}`);
+  raft.out.transitions.push({ kind: 'transfer', stage: 'started', to, reason: 'an operator requested it' });
+  updateLease(raft, `transferring leadership to ${to}`);
   advanceTransfer(raft);
   const progress = raft.progress.get(to);
   if (raft.transfer !== null && !raft.transfer.sent && progress !== undefined) sendPending(raft, progress);
@@ -29,9 +29,9 @@ export function transferLeadership(raft: RaftState, to: NodeId): void {
 
 function refusalOfTransfer(raft: RaftState, to: NodeId): string | undefined {
   if (raft.role !== 'leader') return whoLeads(raft);
-  if (to === raft.id) return `${to} leads already`;
-  if (!isVoter(configurationOf(raft), to)) return `${to} is no voter`;
-  if (raft.transfer?.to === to) return `handing over to ${to} already`;
+  if (to === raft.id) return `${to} is already the leader`;
+  if (!isVoter(configurationOf(raft), to)) return `${to} is not a voter`;
+  if (raft.transfer?.to === to) return `leadership is already being transferred to ${to}`;
   return undefined;
 }
 
@@ -42,7 +42,7 @@ export function advanceTransfer(raft: RaftState): void {
   const { to } = transfer;
   if (raft.progress.get(to)?.match !== raft.log.lastIndex) return;
   transfer.sent = true;
-  const reason = `${to} holds the log up to ${raft.log.lastIndex}`;
+  const reason = `${to} has caught up to entry ${raft.log.lastIndex}`;
   raft.out.transitions.push({ kind: 'transfer', stage: 'timeout-now', to, reason });
   raft.out.send.push({ type: 'TimeoutNow', from: raft.id, to, term: raft.term, body: {} });
 }
@@ -58,7 +58,7 @@ export function checkTransfer(raft: RaftState): void {
   if (raft.now - transfer.startedAt >= min)
     endTransfer(raft, `${transfer.to} did not take over within ${min} ms`);
   else if (!isVoter(configurationOf(raft), transfer.to))
-    endTransfer(raft, `${transfer.to} is no voter any more`);
+    endTransfer(raft, `${transfer.to} is no longer a voter`);
 }
 
 export function endTransfer(raft: RaftState, reason: string): void {
@@ -71,10 +71,10 @@ export function endTransfer(raft: RaftState, reason: string): void {
 export function handleTimeoutNow(raft: RaftState, message: TimeoutNow): void {
   if (raft.role === 'leader') return;
   if (!mayVote(raft)) {
-    refuse(raft, message.type, message.from, `${raft.id} has no vote`);
+    refuse(raft, message.type, message.from, `${raft.id} is not a voter`);
     return;
   }
-  startElection(raft, `${message.from} hands over`, true);
+  startElection(raft, `leadership transfer from ${message.from}`, true);
 }
 
 /**
@@ -84,5 +84,5 @@ export function handleTimeoutNow(raft: RaftState, message: TimeoutNow): void {
 export function promiseToLeader(raft: RaftState): string | undefined {
   if (raft.options.reads !== 'lease' || !hearsLeader(raft)) return undefined;
   const agoMs = Math.round(raft.now - raft.leaderHeardAt);
-  return `the leader's lease may rest on ${raft.id}, which heard from it ${agoMs} ms ago; wait ${raft.options.electionTimeoutMs.min} ms or transfer the leadership`;
+  return `the leader's lease may depend on ${raft.id}, which heard from it ${agoMs} ms ago; wait ${raft.options.electionTimeoutMs.min} ms or transfer leadership instead`;
 }
