@@ -1,4 +1,4 @@
-/** What the lab says to a node and to the load process over IPC, and what they answer (`serialization: 'advanced'`). */
+/** The IPC messages between the lab and the node and load processes (`serialization: 'advanced'`). */
 import type {
   ChainHash,
   Configuration,
@@ -13,7 +13,7 @@ import type { EventId, MessageId, Nanoseconds } from '../trace/model/events.ts';
 import type { ActingFault } from '../trace/model/faults/fault.ts';
 import type { PlantedBug } from './planted-bugs.ts';
 
-/** Under this name the load process connects to the nodes. */
+/** The name under which the load process connects to the nodes. */
 export const loadName = 'load';
 
 export interface PeerAddress {
@@ -22,86 +22,104 @@ export interface PeerAddress {
   port: number;
 }
 
-/** First message to a node process. */
+/** The first message sent to a node process. */
 export interface NodeStart {
   kind: 'start';
   runId: string;
   id: NodeId;
   incarnation: number;
-  /** Where every node that may ever be spoken to is found, this one among them. Who takes part, the configuration says. */
+  /**
+   * The addresses of all nodes that this node may need to contact, including itself. The configuration
+   * defines which of them are members.
+   */
   members: PeerAddress[];
-  /** The members when the cluster began; `EMPTY_CONFIGURATION` for a node that joins later. */
+  /** The initial membership, or `EMPTY_CONFIGURATION` for a node that joins later. */
   configuration: Configuration;
-  /** The node's own folder: `log.db` (replica rows), `state.db` (state machine) and its snapshots. Made if missing. */
+  /**
+   * The node's data folder, which holds `log.db` (replica rows), `state.db` (state machine) and snapshots. It
+   * is created if missing.
+   */
   folder: string;
-  /** The disk must carry this id; a new disk is given it. */
+  /** The id that the disk must have. A new disk is assigned this id. */
   storageId: string;
-  /** A file outside of that folder which knows what was last written there, so that an older copy of it is found out. */
+  /**
+   * A file outside the data folder that records the last write, so that the node can detect a disk that was
+   * rolled back to an older copy.
+   */
   witness?: string;
   /**
-   * An empty disk is expected, because the node has never run or its disk was replaced and got a new id. Otherwise only the first
-   * incarnation may find one: a node that comes back with nothing under an id that the others know has forgotten its votes.
+   * True if an empty disk is expected, because the node has never run or has a new disk with a new id.
+   * Otherwise, only the first incarnation may find an empty disk, since a node that loses its data but keeps
+   * its id has forgotten its votes.
    */
   emptyDisk?: boolean;
   spoolFolder: string;
-  /** The spool is written in parts of this size; in one unless said. */
+  /** The size at which the spool starts a new part. By default, it has only one part. */
   spoolPartBytes?: number | undefined;
-  /** Records nothing: for measuring what recording costs. */
+  /** If true, nothing is recorded. Used to measure the cost of recording. */
   untraced?: boolean;
-  /** `process.hrtime.bigint()` of the run's start, the same in all processes. */
+  /** The value of `process.hrtime.bigint()` at the start of the run. It is the same in all processes. */
   originNs: bigint;
-  /** Proves peers and clients to each other. */
+  /** The shared secret with which peers and clients authenticate each other. */
   secret: Uint8Array;
   protocol: ProtocolId;
   options: ProtocolOptions;
-  /** Seeds the node's random stream; differs by node and incarnation. */
+  /** The seed of the node's random stream. It differs for each node and incarnation. */
   seed: number;
-  /** A planted bug, and nothing else is different. */
+  /** The planted bug to enable, if any. */
   bug?: PlantedBug;
-  /** Once it is ready it says the chain hash of its log there, if it holds that entry. */
+  /**
+   * If set, the `ready` message includes the chain hash at this index, provided that the log has the entry.
+   */
   hashAt?: LogIndex;
-  /** Faults that concern this node: on its inbound links and on itself. */
+  /** The faults that affect this node or its inbound links. */
   faults?: readonly ActingFault[];
 }
-/** Held messages by their ids, the one that has waited longest, or all. */
+/** Selects held messages: by id, the oldest one, or all of them. */
 export type WhichHeld = readonly MessageId[] | 'next' | 'all';
-/** What becomes of a held message; `twice`: it is delivered, and a copy stays held. */
+/** What to do with a held message. `twice` delivers it and keeps a copy on hold. */
 export type ReleaseHow = 'deliver' | 'drop' | 'twice';
 
 export type ToNode =
   | NodeStart
-  /** The faults that concern it now; replaces those before. Answered by `faults-set` once they act. */
+  /** Replaces the node's active faults. The node replies with `faults-set` once they are in effect. */
   | { kind: 'faults'; version: number; faults: readonly ActingFault[] }
-  /** Answered by `released`. */
+  /** Releases held messages. The node replies with `released`. */
   | { kind: 'release'; request: number; which: WhichHeld; how: ReleaseHow; cause: EventId }
-  /** Answered likewise. */
+  /** Asks when the oldest held message arrived. The node replies with `oldest-held`. */
   | { kind: 'oldest-held'; request: number }
   | { kind: 'stop' }
   | { kind: 'operator'; command: OperatorInput; cause: string }
-  /** The address book has changed; replaces the one before. */
+  /** Replaces the list of node addresses. */
   | { kind: 'members'; members: PeerAddress[] };
 export type FromNode =
-  /** Listening and running. */
+  /** The node is listening and running. */
   | { kind: 'ready'; hash?: ChainHash }
   | { kind: 'faults-set'; version: number }
-  /** How many messages were released. */
+  /** Reports how many messages were released. */
   | { kind: 'released'; request: number; messages: number }
-  /** Since when the message waits that its doors have held longest; null while they hold none. */
+  /** Reports the arrival time of the oldest held message, or null if none is held. */
   | { kind: 'oldest-held'; request: number; sinceNs: Nanoseconds | null }
-  /** The node cannot go on; the process leaves with code 1 right after. Names file, place and remedy. */
+  /** Reports a fatal error, including the file, location and remedy. The process then exits with code 1. */
   | { kind: 'failed'; error: string };
 
-/** `only`: the node that is named with it is asked and no other, and what it refuses stays refused. */
+/**
+ * A client call. If `only` is set, it is sent only to the specified node and is not retried elsewhere after a
+ * rejection.
+ */
 export type ClientCall = KeyCall & { only?: boolean };
 type KeyCall =
   | { call: 'put'; key: string; value: string }
-  /** `stale`: from the state of the node asked, however old. Else as `read` says, or as the cluster's options do. */
+  /**
+   * If `stale` is set, the get reads the contacted node's local state, however old. Otherwise, it uses the
+   * `read` mode, or the cluster's default.
+   */
   | { call: 'get'; key: string; stale?: boolean; read?: 'log' | ReadMode }
   | { call: 'delete'; key: string }
-  /** Without `expected` the key must hold nothing. */
+  /** Without `expected`, the key must not exist. */
   | { call: 'cas'; key: string; expected?: string; value: string };
 
-/** First message to the load process, which hosts every client of a run. */
+/** The first message sent to the load process, which hosts all clients of a run. */
 export interface LoadStart {
   kind: 'start';
   runId: string;
@@ -113,20 +131,27 @@ export interface LoadStart {
   originNs: bigint;
   secret: Uint8Array;
   seed: number;
-  /** An operation without an answer after this long ends as unknown. */
+  /** An operation with no reply after this long ends with an unknown outcome. */
   timeoutMs: number;
-  /** How a read is made unless it says otherwise. */
+  /** The default read mode. */
   reads: 'log' | ReadMode;
-  /** Nobody leads: each client keeps to a node of its own. */
+  /** True if the protocol has no leader, so each client sticks to its own node. */
   asksAny: boolean;
-  /** Operations are numbered from here on; 1 unless said. */
+  /** The first operation number. Defaults to 1. */
   operationsFrom?: number;
-  /** The state machine applies an operation once, so one without an answer may be sent again under its own id. */
+  /**
+   * True if the state machine deduplicates operations, so an unanswered one can safely be retried with the
+   * same id.
+   */
   retries: boolean;
 }
 export type ToLoad =
   | LoadStart
-  /** Clients that write (and read, by `readRatio` 0..1) over `keys` keys, `perSecond` operations or as fast as they are answered; 0 clients ends it. */
+  /**
+   * Sets the workload. Clients access `keys` keys, with `readRatio` (0..1) as the fraction of reads. They
+   * issue `perSecond` operations per second, or run in a closed loop if that is absent. 0 clients stops the
+   * workload.
+   */
   | {
       kind: 'workload';
       clients: number;
@@ -135,15 +160,18 @@ export type ToLoad =
       valueBytes: number;
       readRatio: number;
     }
-  /** One operation of the console. `node` asks that node first; a stale read, or a call that says so, only that one. */
+  /**
+   * Runs one console operation. It is sent to `node` first. A stale read, or a call with `only`, is sent to
+   * no other node.
+   */
   | { kind: 'call'; id: number; call: ClientCall; node?: NodeId; cause: string }
-  /** The clients' clock stands still, as those of the nodes do, or goes on. */
+  /** Freezes or resumes the clients' clock, together with the nodes' clocks. */
   | { kind: 'stand-still'; on: boolean }
-  /** Watch the workload's operations for so long and say how they went, in `measured`. */
+  /** Measures the workload for `ms` milliseconds and replies with `measured`. */
   | { kind: 'measure'; id: number; ms: number }
-  /** The address book has changed; replaces the one before. */
+  /** Replaces the list of node addresses. */
   | { kind: 'members'; members: PeerAddress[] }
-  /** Let what is under way complete (bounded by the timeout), then leave. */
+  /** Waits for operations in flight to complete or time out, then exits. */
   | { kind: 'stop' };
 export interface CallResult {
   operation: OperationId;
@@ -154,14 +182,17 @@ export interface CallResult {
   tookMs: number;
   error: string | null;
 }
-/** How the workload's operations went that ended within a window. */
+/** Metrics for the workload operations that completed within a time window. */
 export interface Measured {
-  /** How long the window really was. */
+  /** The actual length of the window. */
   ms: number;
   acknowledged: number;
-  /** Failed, or of unknown outcome. */
+  /** The number of operations that failed or have an unknown outcome. */
   failed: number;
-  /** From when each was due, in a closed loop its invocation, to its acknowledgement, over all acknowledged; null without any. */
+  /**
+   * Latency percentiles of acknowledged operations, or null if there were none. Latency is measured from the
+   * scheduled start, or from the invocation in a closed loop.
+   */
   p50Ms: number | null;
   p99Ms: number | null;
 }

@@ -27,7 +27,7 @@ import { streamSeed } from './stream-seed.ts';
 import { TcpNetwork } from './transport/tcp-network.ts';
 import type { TcpParcel } from './transport/wire.ts';
 
-/** One node with its real ports. */
+/** Runs one node with a real clock, disk and network. */
 export class NodeProcess {
   readonly #recorder: Spool;
   readonly #log: LogStore;
@@ -47,10 +47,10 @@ export class NodeProcess {
   readonly #hash: ChainHash | undefined;
 
   /**
-   * Opens the disk and records what it holds.
+   * Opens the disk and records its contents.
    *
-   * @param running the protocol that the start names
-   * @throws a sentence that names file, place and remedy
+   * @param running The protocol named in `start`.
+   * @throws Error that names the file, the location and the remedy if the disk cannot be used.
    */
   constructor(start: NodeStart, running: AnyProtocol) {
     const {
@@ -101,7 +101,7 @@ export class NodeProcess {
       ...world,
       record: (payload, cause) => {
         this.#recorder.record(payload, 0, cause);
-        // A turn brings the record out, also while nothing else happens.
+        // Schedule a turn, so that the event is flushed even if the node is otherwise idle.
         this.#clock.soon();
       },
     });
@@ -139,8 +139,10 @@ export class NodeProcess {
   }
 
   /**
-   * Listens, connects and lets the replica's time run. Resolves with the chain hash that it was asked for, if its log reaches there.
-   * @throws when the port is in use
+   * Starts listening, connects to the peers and starts the replica's timers. Resolves with the requested
+   * chain hash, if the log has that entry.
+   *
+   * @throws Error if the port is in use.
    */
   async run(): Promise<ChainHash | undefined> {
     this.#recorder.flush();
@@ -149,7 +151,7 @@ export class NodeProcess {
     return this.#hash;
   }
 
-  /** The index of the last entry that was applied. */
+  /** The index of the last applied entry. */
   get applied(): number {
     return this.#machine.applied;
   }
@@ -158,9 +160,9 @@ export class NodeProcess {
     this.#host.operator(command, cause);
   }
 
-  /** Replaces the faults that act on this node and its inbound links; they act when it returns. */
+  /** Replaces the faults on this node and its inbound links. They are in effect when this returns. */
   setFaults(faults: readonly ActingFault[]): void {
-    // Recorded first, because lifting a fault delivers the messages that it held.
+    // Record the change first, because lifting a fault delivers the messages that it held.
     this.#recordFaults(faults);
     this.#applyFaults(faults);
     this.#recorder.flush();
@@ -184,22 +186,22 @@ export class NodeProcess {
     if (goesOn) this.#clock.soon();
   }
 
-  /** @returns how many held messages were released */
+  /** Releases held messages and returns how many were released. */
   release(which: WhichHeld, how: ReleaseHow, cause: EventId): number {
     return this.#doors.release(which, how, cause);
   }
 
-  /** Since when the message waits that its doors have held longest; undefined while they hold none. */
+  /** The arrival time of the oldest held message, or undefined if none is held. */
   get heldSinceNs(): Nanoseconds | undefined {
     return this.#doors.heldSinceNs;
   }
 
-  /** The address book has changed. */
+  /** Replaces the list of node addresses. */
   readdress(members: readonly PeerAddress[]): void {
     this.#network.readdress(members);
   }
 
-  /** Orderly: everything recorded, disks closed. */
+  /** Shuts down gracefully: flushes all events and closes the disks. */
   stop(reason: string): void {
     this.#standStill();
     this.#network.end(reason);
@@ -210,7 +212,7 @@ export class NodeProcess {
     this.#recorder.close();
   }
 
-  /** Keeps what was recorded, whatever state the rest is in. */
+  /** Saves the recorded events after a fatal error, regardless of the state of other components. */
   rescue(): void {
     this.#standStill();
     this.#recorder.close();

@@ -3,7 +3,7 @@ import type { WatchedReplica } from '../consensus/status.ts';
 import type { EventPayload } from '../trace/model/events.ts';
 import type { DurableFacts } from './host/ports.ts';
 
-/** What an incarnation found on its disk. */
+/** Builds the `node-started` event, which describes what an incarnation found on its disk. */
 export function nodeStarted(
   pid: number,
   { log, status }: WatchedReplica,

@@ -1,9 +1,10 @@
-/** So many entries leave before those that stay are moved, at least. */
+/** The minimum number of deletions before the remaining entries are copied to a new map. */
 const LEFT_MIN = 512;
 
 /**
- * A map for entries that come and go by the thousand, in the order in which they came. Once a plain map has grown old, V8 keeps each of its former
- * tables until a full collection, with all that they held: collecting took a fifth of the clients' time. This one moves to a new map now and then.
+ * An insertion-ordered map for thousands of short-lived entries. Once a plain Map is in V8's old generation,
+ * its discarded hash tables and their contents survive until a full garbage collection, which cost the
+ * clients a fifth of their time. This class avoids that by periodically moving to a new Map.
  */
 export class Passing<K, V> {
   #entries = new Map<K, V>();
@@ -33,7 +34,7 @@ export class Passing<K, V> {
     this.#entries.clear();
   }
 
-  /** As they are now. */
+  /** Returns a copy of the current values. */
   values(): V[] {
     return [...this.#entries.values()];
   }

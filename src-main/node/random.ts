@@ -1,5 +1,5 @@
 /**
- * A seeded stream of numbers, uniform in [0, 1). Not for secrets.
+ * Creates a seeded generator of uniform numbers in [0, 1). It is not cryptographically secure.
  * Source: the 32-bit "mulberry32" generator by Tommy Ettinger (public domain).
  */
 export function randomStream(seed: number): () => number {

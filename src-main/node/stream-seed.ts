@@ -1,8 +1,8 @@
 import { crc32 } from 'node:zlib';
 
 /**
- * The seed of one process's random stream: 32 bits that differ by run, process and incarnation, however large the run's seed
- * is. Alike in two nodes, they would draw the same election timeouts and split every vote.
+ * Derives a 32-bit seed that differs for each run, process and incarnation, regardless of the size of the
+ * run's seed. Two nodes with the same seed would pick the same election timeouts and split every vote.
  */
 export function streamSeed(runSeed: number, process: string, incarnation: number): number {
   return crc32(`${runSeed}/${process}/${incarnation}`);

@@ -1,46 +1,58 @@
-/** What the lab and an audit process say to each other. */
+/** The messages between the lab and an audit process. */
 import type { Configuration, LogIndex, NodeId, Term } from '../../consensus/replica.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
 
 export interface AuditRequest {
   kind: 'audit';
   traceFile: string;
-  /** Folders of the nodes, each named as its node. */
+  /** The nodes' data folders, each named after its node. */
   disks: string[];
-  /** Whether it is to say when each write was acknowledged: of a long run that is much. */
+  /**
+   * If true, the result includes the acknowledgement time of every write, which is a lot of data for a long
+   * run.
+   */
   times: boolean;
 }
 
-/** What a node's disk holds. */
+/** A summary of a node's disk. */
 export interface DiskContents {
   node: NodeId;
-  /** The newest snapshot; null while there is none. */
+  /** The index of the latest snapshot, or null if there is none. */
   snapshot: LogIndex | null;
-  /** Entries up to here have left the log; 0 while it is whole. */
+  /** The last entry removed by compaction, or 0 if the log is complete. */
   compacted: LogIndex;
   last: LogIndex;
   applied: LogIndex;
-  /** Why the state is not what the committed entries up to `applied` lead to; null where it is, or where that is not known. */
+  /**
+   * Describes how the state differs from the result of the committed entries up to `applied`. Null if it
+   * matches or cannot be checked.
+   */
   stateFlaw: string | null;
 }
 
 export interface AuditResult {
-  /** false: the trace holds only windows of what was committed, so the disks were held against each other, and no loss can be seen. */
+  /**
+   * False if the trace holds only part of the committed log. The disks are then compared only with each
+   * other, and lost writes cannot be detected.
+   */
   isWhole: boolean;
-  /** Writes that were acknowledged to a client. */
+  /** The number of writes that were acknowledged to a client. */
   acknowledgedWrites: number;
-  /** Acknowledged writes that no quorum of the disks holds at their position, as an entry or in the state. */
+  /**
+   * Acknowledged writes that are not stored on a quorum of disks, either as a log entry at the right index or
+   * in the state.
+   */
   lost: { operation: string; index: number | null; holders: number }[];
-  /** The last one that was committed. */
+  /** The last committed configuration. */
   configuration: Configuration;
   disks: DiskContents[];
 }
 
-/** What the trace itself tells of the run's course. */
+/** Facts about a run that are read directly from its trace. */
 export interface CourseFacts {
-  /** When writes were acknowledged, in order; empty unless asked for. */
+  /** The acknowledgement time of each write, in order. Empty unless requested. */
   acknowledgedNs: Nanoseconds[];
-  /** Terms in which somebody stood for election. */
+  /** The terms in which a node started an election. */
   contestedTerms: Term[];
 }
 export type Audited = AuditResult & CourseFacts;

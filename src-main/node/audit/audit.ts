@@ -1,7 +1,8 @@
 /**
- * Compares what clients were told with what the disks hold, without asking the code that told them: an acknowledged write is lost
- * when a quorum of the last configuration does not hold it at the position it was acknowledged for. A disk holds it as an entry of
- * its log; or, where the log begins later, as part of a state that is what the committed entries lead to.
+ * Checks that the disks contain every write that was acknowledged to a client, independently of the code that
+ * acknowledged it. A write is lost unless a quorum of the last configuration stores it at the acknowledged
+ * index. A disk stores it either as a log entry or, after compaction, as part of a state that matches the
+ * committed entries.
  */
 import { votersOnly } from '../../consensus/configuration.ts';
 import { KeyValueStore } from '../../consensus/kv/store.ts';
@@ -23,22 +24,28 @@ interface AcknowledgedWrite {
   log_index: LogIndex | null;
 }
 
-/** What the disks are held against: the committed entries, each looked at once, in order. */
+/** The result of comparing the disks with the committed entries. */
 interface Compared {
-  /** Disks whose state is not what the committed entries up to their applied index lead to, and where it differs. */
+  /**
+   * The nodes whose state does not match the committed entries up to their applied index, each with the
+   * difference.
+   */
   readonly flaws: ReadonlyMap<NodeId, string>;
-  /** Disks that have compacted another log than the committed one. */
+  /** The nodes whose compacted log differs from the committed log. */
   readonly strays: ReadonlySet<NodeId>;
-  /** Acknowledged writes that do not stand in the committed log where they were acknowledged. */
+  /** Acknowledged writes that are not in the committed log at their acknowledged index. */
   readonly misplaced: ReadonlySet<OperationId>;
 }
 
-/** `disks` are the folders of all nodes that there were; none of them may be running. Throws when a file cannot be read. */
+/**
+ * Audits the disks against a trace. `disks` are the folders of all nodes that ever ran, and none of them may
+ * be running. Throws if a file cannot be read.
+ */
 export function audit(traceFile: string, disks: readonly string[]): AuditResult {
   return auditDisks(traceFile, disks.map(readDisk));
 }
 
-/** The same of disks that have been read. */
+/** Like {@link audit}, for disks that have already been read. */
 export function auditDisks(traceFile: string, read: readonly Disk[]): AuditResult {
   const trace = openDatabase(traceFile, { readonly: true });
   try {
@@ -76,9 +83,10 @@ function holds(
 }
 
 /**
- * One walk through the committed entries: of a long run they do not fit into memory.
+ * Compares the disks with the committed entries in a single pass, because the entries of a long run do not
+ * fit in memory.
  *
- * @param place the protocol's word for a place in the log
+ * @param place The protocol's word for a log position, such as "entry" or "slot".
  */
 function compare(trace: SqliteDatabase, disks: readonly Disk[], place: string): Compared {
   const log = hasBallots(protocolOf(trace)) ? new ChosenLog(trace) : new CommittedLog(trace);
@@ -108,7 +116,7 @@ function compare(trace: SqliteDatabase, disks: readonly Disk[], place: string): 
   return { flaws, strays, misplaced };
 }
 
-/** Whoever has applied the same entries holds the same. */
+/** Compares the disks with each other. Nodes with the same applied index must have the same state. */
 function compareWithEachOther(disks: readonly Disk[], place: string): Compared {
   const flaws = new Map<NodeId, string>();
   const byApplied = new Map<LogIndex, Disk>();
@@ -149,7 +157,7 @@ function writesIn(trace: SqliteDatabase, order = ''): Iterable<AcknowledgedWrite
     .iterate() as Iterable<AcknowledgedWrite>;
 }
 
-/** The last that was committed: at first that of the nodes which the run began with. */
+/** Returns the last committed configuration, or the run's initial nodes if none was committed. */
 function lastConfiguration(trace: SqliteDatabase): Configuration {
   const committed = trace
     .prepare(

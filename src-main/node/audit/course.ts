@@ -1,10 +1,13 @@
-/** What there is to tell of a run's course, from its trace. */
+/** Reads write acknowledgements and elections from a run's trace. */
 import type { Term } from '../../consensus/replica.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import { openDatabase, type SqliteDatabase } from '../../trace/sqlite.ts';
 import type { CourseFacts } from './audit-messages.ts';
 
-/** `times`: also when each write was acknowledged. Throws when the file cannot be read. */
+/**
+ * Reads a run's activity from its trace. If `times` is true, it includes the acknowledgement time of each
+ * write. Throws if the file cannot be read.
+ */
 export function readCourse(traceFile: string, times = true): CourseFacts {
   const trace = openDatabase(traceFile, { readonly: true });
   try {

@@ -1,4 +1,4 @@
-/** Reads what a node's databases hold, without the code that wrote it. The node must be down. */
+/** Reads a node's databases independently of the code that wrote them. The node must be down. */
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { chainHash, EMPTY_LOG_HASH } from '../../consensus/chain-hash.ts';
@@ -9,18 +9,24 @@ import type { SqliteDatabase } from '../../trace/sqlite.ts';
 export interface Disk {
   readonly node: NodeId;
   readonly snapshot: LogIndex | null;
-  /** The entry behind which the log begins. */
+  /** The last entry removed by compaction. */
   readonly compacted: LogIndex;
   readonly last: LogIndex;
-  /** The log's chain hash at an index from `compacted` to its end or its first hole, reckoned from the entries themselves. */
+  /**
+   * Returns the chain hash at an index, computed from the entries themselves. It is defined from `compacted`
+   * up to the end of the log or its first gap.
+   */
   hashAt(index: LogIndex): ChainHash | undefined;
-  /** The operation of the entry, if the log has one there. */
+  /** Returns the operation id of the entry at an index, if there is one. */
   operationAt(index: LogIndex): OperationId | undefined;
   readonly applied: LogIndex;
   readonly pairs: ReadonlyMap<string, string>;
 }
 
-/** A node that never came as far as to have a disk holds nothing. Throws when a file cannot be read. */
+/**
+ * Reads a node's disk. A node that never created its files is treated as empty. Throws if a file cannot be
+ * read.
+ */
 export function readDisk(folder: string): Disk {
   const log = readFile(path.join(folder, 'log.db'), readLog) ?? {
     snapshot: null,
@@ -31,7 +37,7 @@ export function readDisk(folder: string): Disk {
   return diskOf(path.basename(folder), log, state);
 }
 
-/** The disk of a node with this log and state on it. */
+/** Builds the audit view of a disk from its log and state. */
 export function diskOf(node: NodeId, log: LogContents, state: StateContents): Disk {
   const compacted = log.start.index;
   const held: (Omit<Entry, 'index'> | undefined)[] = [];

@@ -1,4 +1,4 @@
-/** Entry of the audit process. */
+/** The entry point of the audit process. */
 import { answerOnce } from '../../runtime/forked.ts';
 import { audit } from './audit.ts';
 import type { AuditRequest, FromAudit } from './audit-messages.ts';

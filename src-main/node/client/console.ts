@@ -6,14 +6,14 @@ import type { Completion } from './operation.ts';
 import type { ClientClock } from './ports.ts';
 import type { ClientSession } from './session.ts';
 
-/** Single calls of a window, a command line or a scenario, beside the workload. */
+/** Runs individual operations from the UI, the CLI or a scenario, alongside the workload. */
 export class ClientConsole {
   readonly #session: ClientSession;
   readonly #clock: ClientClock;
   readonly #recorder: Recorder;
   #number: number;
 
-  /** Operations are numbered from `firstNumber` on. */
+  /** Operation numbers start at `firstNumber`. */
   constructor(session: ClientSession, clock: ClientClock, recorder: Recorder, firstNumber = 1) {
     this.#session = session;
     this.#clock = clock;
@@ -21,12 +21,12 @@ export class ClientConsole {
     this.#number = firstNumber - 1;
   }
 
-  /** Begins one operation; a call that makes no sense fails at once, unrecorded. */
+  /** Starts one operation. An invalid call fails immediately and is not recorded. */
   call(call: ClientCall, node: NodeId | undefined, cause: EventId, done: (result: CallResult) => void): void {
     const id = `console/${++this.#number}`;
     const startedMs = this.#clock.now();
     const finish = ({ outcome, value, index, node: by, error }: Omit<Completion, 'read'>): void => {
-      // A result that somebody has seen is on record.
+      // Flush first, so that any result that the user sees is already recorded.
       this.#recorder.flush();
       const tookMs = this.#clock.now() - startedMs;
       done({ operation: id, outcome, value, index, node: by, tookMs, error });

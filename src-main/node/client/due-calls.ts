@@ -1,15 +1,15 @@
 import type { Nanoseconds } from '../../trace/model/events.ts';
 
-/** Real time or virtual. An appointment may be kept a little before its time. */
+/** A real or virtual clock. A scheduled task may run slightly early. */
 export interface ArrivalClock {
   nowNs(): Nanoseconds;
   at(dueNs: Nanoseconds, task: () => void): void;
 }
 
 /**
- * When the operations of an open-loop workload are due: at even distances, whatever becomes of those before, as wrk2 (`-R`) and YCSB (`-target`)
- * plan theirs. Whoever is free makes the call that has been due longest. While nobody is, calls wait for their turn, however many; none is
- * dropped, because those that wait are what a stall does to clients.
+ * Schedules the operations of an open-loop workload at a fixed rate, regardless of earlier responses, like
+ * wrk2 (`-R`) and YCSB (`-target`). An idle client takes the most overdue call. If all clients are busy,
+ * calls queue up without limit. None is dropped, because the queueing delay is how a stall affects clients.
  */
 export class DueCalls {
   readonly #clock: ArrivalClock;
@@ -21,8 +21,8 @@ export class DueCalls {
   readonly #free: number[] = [];
 
   /**
-   * @param random uniform in [0, 1): where between two the plan begins
-   * @param call has a free client make a call that was due so long ago
+   * @param random Uniform in [0, 1). It sets the offset of the first call within one interval.
+   * @param call Makes an idle client issue a call that has been due for `waitedNs`.
    */
   constructor(
     perSecond: number,
@@ -36,13 +36,13 @@ export class DueCalls {
     this.#call = call;
   }
 
-  /** The client has nothing to do. */
+  /** Marks a client as idle and ready for the next call. */
   join(client: number): void {
     this.#free.push(client);
     this.#begin(this.#clock.nowNs());
   }
 
-  /** @returns the clients that were free, and are not called any more */
+  /** Stops scheduling and returns the clients that were idle. */
   end(): readonly number[] {
     return this.#free.splice(0);
   }

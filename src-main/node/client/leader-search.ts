@@ -5,18 +5,18 @@ import type { Operation } from './operation.ts';
 import type { ClientClock } from './ports.ts';
 
 export interface Asking {
-  /** Sends the operation to the node, whose answer decides what comes next. */
+  /** Sends the operation to the node and waits for its reply before doing anything else with it. */
   ask(operation: Operation, node: NodeLine): void;
-  /** Sends it, and waits for nothing. */
+  /** Sends the operation to the node without waiting for a reply. */
   send(operation: Operation, node: NodeLine): void;
 }
 
-/** Between two attempts to find a leader. */
+/** The delay between two attempts to find the leader. */
 const probeMs = { min: 10, max: 50 };
 
 /**
- * The leader, as far as the clients know. While nobody is known to lead, operations wait here, and one at a time asks the nodes in turn:
- * the others wait for what it learns.
+ * Tracks the leader on behalf of the clients. While no leader is known, operations are parked here. One at a
+ * time probes the nodes in turn, and the others wait for the result.
  */
 export class LeaderSearch {
   readonly #clock: ClientClock;
@@ -28,7 +28,7 @@ export class LeaderSearch {
   #isProbing = false;
   #over = false;
 
-  /** `random` is uniform in [0, 1). */
+  /** `random` returns a uniform number in [0, 1). */
   constructor(clock: ClientClock, ring: NodeRing, random: () => number, asking: Asking) {
     this.#clock = clock;
     this.#ring = ring;
@@ -40,7 +40,7 @@ export class LeaderSearch {
     return this.#leader;
   }
 
-  /** The operation waits for a leader. */
+  /** Parks the operation until a leader is found. */
   park(operation: Operation): void {
     operation.hops = 0;
     operation.waiting = false;
@@ -48,7 +48,10 @@ export class LeaderSearch {
     this.#schedule(operation.attempts === 0 ? 0 : this.#pause());
   }
 
-  /** Everything that waits goes there, but for what was sent there already and may still be answered. */
+  /**
+   * Sets the leader and sends it all parked operations, except those that it already has and may still
+   * answer.
+   */
   found(node: NodeLine): void {
     this.#leader = node;
     if (this.#parked.length === 0) return;
@@ -63,12 +66,12 @@ export class LeaderSearch {
     }
   }
 
-  /** That node does not lead, or cannot be reached. */
+  /** Reports that the node is not the leader or is unreachable. */
   lost(node: NodeLine): void {
     if (this.#leader === node) this.#leader = undefined;
   }
 
-  /** A node can be asked that could not be before. */
+  /** Probes immediately, because a node has just become reachable. */
   wake(): void {
     this.#schedule(0);
   }
@@ -94,7 +97,10 @@ export class LeaderSearch {
     });
   }
 
-  /** A silent node is asked without waiting for it: perhaps only an answer was lost there, and perhaps nobody is at home. */
+  /**
+   * Probes the next node. An unresponsive node is probed without waiting, because it may have only lost a
+   * reply or may be down.
+   */
   #askNext(): void {
     const node = this.#ring.nextOpen();
     const operation = node === undefined ? undefined : this.#parked.shift();

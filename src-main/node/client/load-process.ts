@@ -14,10 +14,13 @@ import { overTcp } from './tcp-line.ts';
 import { Workload } from './workload.ts';
 import type { WorkloadShape } from './workload.ts';
 
-/** Operations of an incarnation are numbered from `incarnation × this` on, so that no id comes twice in a run. */
+/**
+ * Each incarnation numbers its operations in a separate range of this size, so that ids are unique within a
+ * run.
+ */
 const numbersPerIncarnation = 1e9;
 
-/** Every client of a run: the workload's and the console. */
+/** Hosts all clients of a run: the workload and the console. */
 export class LoadProcess {
   readonly #recorder: Spool;
   readonly #clock = new StandingClock(new ProcessClock());
@@ -46,18 +49,18 @@ export class LoadProcess {
     this.#console = new ClientConsole(session, clock, recorder, firstNumber);
   }
 
-  /** Connects to the nodes, as far as they can be reached. */
+  /** Connects to all reachable nodes. */
   async run(): Promise<void> {
     this.#session.start();
     await this.#session.ready();
   }
 
-  /** Operations that the workload has begun. */
+  /** The number of operations that the workload has started. */
   get begun(): number {
     return this.#workload.begun;
   }
 
-  /** The address book has changed. */
+  /** Replaces the list of node addresses. */
   readdress(members: readonly PeerAddress[]): void {
     this.#session.readdress(members);
   }
@@ -66,12 +69,18 @@ export class LoadProcess {
     this.#workload.set(shape);
   }
 
-  /** No operation runs out of time while the cluster goes one message at a time. */
+  /**
+   * Freezes or resumes the clients' clock, so that operations do not time out while the cluster is stepped
+   * one message at a time.
+   */
   standStill(still: boolean): void {
     this.#clock.stand(still);
   }
 
-  /** Watches the workload for so long. A later measuring takes over from one under way, which then has less to tell. */
+  /**
+   * Measures the workload for `ms` milliseconds. A new measurement takes over from one in progress, which
+   * then reports only what it has seen so far.
+   */
   measure(ms: number, done: (measured: Measured) => void): void {
     const meter = new Meter();
     this.#workload.meter = meter;
@@ -81,21 +90,21 @@ export class LoadProcess {
     }, ms);
   }
 
-  /** One operation of the console. */
+  /** Runs one console operation. */
   call(call: ClientCall, node: NodeId | undefined, cause: EventId, done: (result: CallResult) => void): void {
     this.#console.call(call, node, cause, done);
   }
 
-  /** Lets what is under way end, begins nothing new. */
+  /** Stops starting operations, waits for those in flight, and shuts down. */
   async stop(): Promise<void> {
-    // Else operations that nobody answers would never end.
+    // Resume the clock, or unanswered operations would never time out.
     this.#clock.stand(false);
     this.#workload.set({ clients: 0, keys: 1, valueBytes: 0, readRatio: 0 });
     await this.#session.settled();
     this.end();
   }
 
-  /** At once. */
+  /** Shuts down immediately. */
   end(): void {
     this.#session.end();
     this.#recorder.close();

@@ -1,4 +1,7 @@
-/** The entry of the load process. Forked with `serialization: 'advanced'`; speaks `ToLoad` and `FromLoad` over IPC. */
+/**
+ * The entry point of the load process. It is forked with `serialization: 'advanced'` and exchanges `ToLoad`
+ * and `FromLoad` messages over IPC.
+ */
 import { connectToParent } from '../child.ts';
 import { compileSoon, whenBusy } from '../compiled-soon.ts';
 import type { FromLoad, ToLoad } from '../node-messages.ts';

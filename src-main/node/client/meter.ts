@@ -5,7 +5,10 @@ import type { Completion } from './operation.ts';
 
 const figures = { lowest: 1, highest: 3_600_000_000, figures: 3 };
 
-/** Counts the operations that end while it runs and how long they took, to a thousandth, in memory that does not grow with them. */
+/**
+ * Counts completed operations and records their latency in a fixed-size histogram with three significant
+ * digits.
+ */
 export class Meter {
   readonly #startedMs = performance.now();
   readonly #latencyUs = createHistogram(figures);

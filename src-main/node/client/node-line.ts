@@ -6,26 +6,32 @@ import type { Operation } from './operation.ts';
 import type { ClientClock, ClientLine, Connect } from './ports.ts';
 
 export interface NodeLineEvents {
-  /** The connection stands. */
+  /** Called when the connection is established. */
   up(line: NodeLine): void;
-  /** It broke, or could not be made. `lost` were sent and have no answer. */
+  /**
+   * Called when the connection breaks or cannot be established. `lost` are the operations that were sent but
+   * not answered.
+   */
   down(line: NodeLine, lost: readonly Operation[], reason: string): void;
   answered(line: NodeLine, operation: Operation, answer: Answer, tookMs: Milliseconds): void;
 }
 
-/** One sending of an operation that has no answer. */
+/** One unanswered attempt to send an operation. */
 interface Attempt {
   readonly operation: Operation;
   readonly sentMs: Milliseconds;
-  /** From then on another node is asked as well. */
+  /** The time at which the reply is overdue and another node is tried as well. */
   lateMs: Milliseconds;
-  /** That is so. */
+  /** True once the reply is overdue. */
   late: boolean;
 }
 
 const NONE: readonly Operation[] = [];
 
-/** The clients' line to one node: what leaves with the next flush and what waits for an answer. */
+/**
+ * The clients' connection to one node. It tracks the operations staged for the next flush and those awaiting
+ * a reply.
+ */
 export class NodeLine {
   readonly id: NodeId;
   readonly port: number;
@@ -36,10 +42,10 @@ export class NodeLine {
   #staged: Operation[] = [];
   readonly #inFlight = new Passing<OperationId, Attempt>();
   #silent = false;
-  /** When the latest of the operations was sent that were answered. */
+  /** The latest send time of any answered operation. */
   #answeredSentMs: Milliseconds = -Infinity;
 
-  /** @param patienceFor how long the node may take to answer */
+  /** @param patienceFor Returns how long the node may take to answer an operation. */
   constructor(
     member: PeerAddress,
     { clock, connect }: { readonly clock: ClientClock; readonly connect: Connect },
@@ -62,7 +68,10 @@ export class NodeLine {
     return this.#line.open;
   }
 
-  /** Connected, but an answer is late and none has come since: it may be paused, or cut off. */
+  /**
+   * True if the node is connected, but a reply is overdue and none has arrived since. It may be paused or
+   * partitioned.
+   */
   get silent(): boolean {
     return this.#silent;
   }
@@ -79,7 +88,7 @@ export class NodeLine {
     this.#staged.push(operation);
   }
 
-  /** Sends what was staged. Returns the operations that could not be sent, and why, if so. */
+  /** Sends the staged operations. If any cannot be sent, returns them with the reason. */
   flush(): { unsent: readonly Operation[]; reason: string } | undefined {
     if (this.#staged.length === 0) return undefined;
     const operations = this.#staged.filter(({ ended }) => !ended);
@@ -102,19 +111,25 @@ export class NodeLine {
     }
   }
 
-  /** Gives back what was staged and not sent. */
+  /** Removes and returns the operations that were staged but not sent. */
   takeStaged(): readonly Operation[] {
     const staged = this.#staged;
     this.#staged = [];
     return staged;
   }
 
-  /** The operation waits for no answer from here, or for one that is late: it may be sent here once more. */
+  /**
+   * True if the operation may be sent to this node again, because no attempt is pending or the reply is
+   * overdue.
+   */
   mayHear({ id }: Operation): boolean {
     return this.#inFlight.get(id)?.late !== false;
   }
 
-  /** Operations whose answers are late now and were not before. They are waited for still. */
+  /**
+   * Returns the operations whose replies have become overdue since the last call. Their replies are still
+   * accepted.
+   */
   takeLate(nowMs: Milliseconds): readonly Operation[] {
     if (this.#inFlight.size === 0) return NONE;
     const late: Operation[] = [];
@@ -128,8 +143,8 @@ export class NodeLine {
   }
 
   /**
-   * Waits once more for the answer to an operation that was sent here, unless it has been overtaken: what was sent after it is answered,
-   * so it, or its answer, is lost. @returns whether it waits
+   * Resumes waiting for the reply to an operation that was sent to this node. Returns false if it is not in
+   * flight, or if a later operation was already answered, which means that the request or its reply was lost.
    */
   waitsFor(operation: Operation): boolean {
     const attempt = this.#inFlight.get(operation.id);
@@ -139,7 +154,7 @@ export class NodeLine {
     return true;
   }
 
-  /** An answer to this operation does not matter any more. */
+  /** Stops waiting for the reply to an operation. */
   forget({ id }: Operation): void {
     this.#inFlight.delete(id);
   }
@@ -156,7 +171,7 @@ export class NodeLine {
     const nowMs = this.#clock.now();
     for (const answer of answers) {
       const attempt = this.#inFlight.get(answer.operation);
-      // Otherwise its time was over, or another node was faster, and its end is recorded.
+      // The operation has already completed, because it timed out or another node answered first.
       if (attempt === undefined) continue;
       this.#inFlight.delete(answer.operation);
       const { operation, sentMs } = attempt;

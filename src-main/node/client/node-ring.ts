@@ -2,7 +2,7 @@ import type { NodeId } from '../../consensus/replica.ts';
 import type { PeerAddress } from '../node-messages.ts';
 import type { NodeLine } from './node-line.ts';
 
-/** The lines to all nodes of the address book, asked in turn while nobody knows who leads. */
+/** The connections to all known nodes. They are tried in round-robin order while the leader is unknown. */
 export class NodeRing {
   readonly #lineTo: (member: PeerAddress) => NodeLine;
   readonly #byId = new Map<NodeId, NodeLine>();
@@ -31,7 +31,7 @@ export class NodeRing {
     for (const line of this.#lines) line.start();
   }
 
-  /** Resolves when every node has been reached once or has failed to answer. */
+  /** Resolves once every node has been reached or has failed to connect. */
   async tried(): Promise<void> {
     await new Promise<void>((resolve) => {
       this.#allTried = resolve;
@@ -39,13 +39,15 @@ export class NodeRing {
     });
   }
 
-  /** The node was reached, or could not be. */
+  /** Records that a connection attempt to the node has succeeded or failed. */
   noteTried({ id }: NodeLine): void {
     this.#tried.add(id);
     this.#resolveIfTried();
   }
 
-  /** Makes and starts lines to new addresses, ends those to addresses that are gone. @returns the lines that were ended */
+  /**
+   * Opens connections to new addresses and closes those to removed addresses. Returns the closed connections.
+   */
   readdress(members: readonly PeerAddress[]): readonly NodeLine[] {
     const ports = new Map(members.map(({ id, port }) => [id, port]));
     const gone = this.#lines.filter(({ id, port }) => ports.get(id) !== port);
@@ -59,7 +61,7 @@ export class NodeRing {
     return gone;
   }
 
-  /** The next node that is connected. */
+  /** Returns the next connected node in round-robin order. */
   nextOpen(): NodeLine | undefined {
     for (let tried = 0; tried < this.#lines.length; tried++) {
       this.#turnOf = (this.#turnOf + 1) % this.#lines.length;
@@ -69,7 +71,10 @@ export class NodeRing {
     return undefined;
   }
 
-  /** The node that a client keeps to where every node serves: c1's is the first. While that one is away or silent, the next takes its place. */
+  /**
+   * Returns a client's preferred node in a leaderless protocol: the first node for c1, and so on. If that
+   * node is disconnected or unresponsive, the next one is used.
+   */
   homeOf(client: string): NodeLine | undefined {
     const { length } = this.#lines;
     const first = Math.max(0, Number(/\d+$/.exec(client)?.[0] ?? 1) - 1);

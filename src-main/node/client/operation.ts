@@ -6,49 +6,53 @@ import type { ReadHow } from '../host/ports.ts';
 import type { ClientCall } from '../node-messages.ts';
 import type { ClientRequest } from './ports.ts';
 
-/** How an operation ended. ok: it took effect; fail: it certainly did not; unknown: nobody can say. */
+/**
+ * The result of an operation. `ok` means that it took effect, `fail` that it definitely did not, and
+ * `unknown` that it may have.
+ */
 export interface Completion {
   readonly outcome: 'ok' | 'fail' | 'unknown';
   readonly value: string | null;
   readonly index: LogIndex | null;
   readonly node: NodeId | null;
   readonly error: string | null;
-  /** How a read was served; `log` for everything else and while nobody knows. */
+  /** How a read was served. It is `log` for writes and for unknown outcomes. */
   readonly read: ReadHow;
 }
 
-/** A client's call as it began. */
+/** A client call at the time it was invoked. */
 interface Invocation extends ClientRequest {
   readonly call: ClientCall;
-  /** Asked first. */
+  /** The node to try first. */
   readonly preferred: NodeId | undefined;
   readonly invokedMs: Milliseconds;
   readonly done: (operation: Operation, completion: Completion) => void;
 }
 
-/** A client's call under way. */
+/** A client call in progress. */
 export interface Operation extends Invocation {
-  /** Nobody else is asked. */
+  /** True if the operation may be sent only to its preferred node. */
   readonly isBound: boolean;
   attempts: number;
-  /** Attempts that were sent and not refused: each of them may be the one that takes effect. */
+  /** The number of attempts that were sent and not rejected. Any of them may take effect. */
   unanswered: number;
-  /** Times an answer was late. */
+  /** The number of times that a reply was overdue. */
   lates: number;
-  /** The node asked last. */
+  /** The node that was tried last. */
   asked: NodeId | null;
-  /** The answer of the node asked last decides what comes next; otherwise the operation is parked. */
+  /** True while the operation is waiting for a reply from that node, and false while it is parked. */
   waiting: boolean;
-  /** Nothing about it matters any more. */
+  /** True once the operation has completed. */
   ended: boolean;
-  /** Redirections followed since it was last parked. */
+  /** The number of redirects followed since the operation was last parked. */
   hops: number;
-  /** Why the last node refused it. */
+  /** The reason for the most recent rejection. */
   refusal: string;
 }
 
 export function newOperation(invocation: Invocation): Operation {
-  // Field by field: a spread would keep most of them outside of the object, where they are slower.
+  // Copy field by field, because a spread would make V8 store most properties out of object, where access is
+  // slower.
   const { id, call, data, done, read, preferred, invokedMs, invokeSeq, invokeId } = invocation;
   return {
     id,
@@ -72,7 +76,11 @@ export function newOperation(invocation: Invocation): Operation {
   };
 }
 
-/** @throws RangeError when key or value is missing or too long */
+/**
+ * Encodes a client call as a state machine command.
+ *
+ * @throws RangeError if the key or value is missing or too long.
+ */
 export function encodedCommand(call: ClientCall): string {
   return encodeCommand(commandOf(call));
 }
@@ -92,7 +100,7 @@ function commandOf(call: ClientCall): KeyCommand {
   }
 }
 
-/** How a call is to be answered; reads that do not say it themselves go by `usual`. */
+/** Returns the read mode of a call. Reads that do not specify one use `usual`. */
 export function readHow(call: ClientCall, usual: 'log' | ReadMode): ReadHow {
   if (call.call !== 'get') return 'log';
   return call.stale === true ? 'stale' : (call.read ?? usual);
@@ -102,14 +110,18 @@ export function clientOf(operation: OperationId): string {
   return operation.slice(0, operation.indexOf('/'));
 }
 
-/** @param waitedNs how long an open-loop workload's call had been due */
+/**
+ * Builds the `invoke` event of an operation.
+ *
+ * @param waitedNs How long the call was overdue, in an open-loop workload.
+ */
 export function invokePayload(
   operation: OperationId,
   call: ClientCall,
   waitedNs?: Nanoseconds,
 ): EventPayload {
   const client = clientOf(operation);
-  // A put of a client without a pause is spared the spreads.
+  // Fast path without spreads for a closed-loop put.
   if (call.call === 'put' && waitedNs === undefined)
     return { kind: 'invoke', operation, client, call: 'put', key: call.key, value: call.value };
   const waited = waitedNs === undefined ? undefined : { waitedNs };
@@ -124,14 +136,14 @@ export function invokePayload(
 
 export function completePayload({ id, call, attempts }: Operation, completion: Completion): EventPayload {
   const { outcome, value, index, node, error, read } = completion;
-  // A put that went well is spared the spreads.
+  // Fast path without spreads for a successful put.
   if (call.call === 'put' && index !== null && read === 'log' && node !== null && error === null)
     return { kind: 'complete', operation: id, outcome, index, node, attempts };
   return {
     kind: 'complete',
     operation: id,
     outcome,
-    // What a put wrote stands in its invocation.
+    // The value of a put is already in its `invoke` event.
     ...(call.call === 'put' || outcome === 'unknown' ? undefined : { value }),
     ...(index === null ? undefined : { index }),
     ...(read === 'log' ? undefined : { read }),

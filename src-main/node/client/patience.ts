@@ -3,23 +3,27 @@ import type { Milliseconds } from '../../consensus/replica.ts';
 export interface PatienceBounds {
   readonly min: Milliseconds;
   readonly max: Milliseconds;
-  /** While nothing was measured. */
+  /** The timeout to use before any latency has been measured. */
   readonly first: Milliseconds;
 }
 
 const factor = 3;
-/** A silent node must not hold an operation for its whole time. */
+/** The maximum fraction of an operation's timeout to spend on one unresponsive node. */
 const shareMax = 1 / 4;
 
-/** The bounds for operations that end after `timeoutMs`. Shorter than `min`, pauses of the machine itself would count as silence. */
+/**
+ * Returns the retry timeout bounds for operations that time out after `timeoutMs`. Below `min`, a pause of
+ * the local machine would look like an unresponsive node.
+ */
 export function patienceWithin(timeoutMs: Milliseconds): PatienceBounds {
   const max = Math.max(20, timeoutMs * shareMax);
   return { min: Math.min(150, max), max, first: 500 };
 }
 
 /**
- * How long an answer may take before another node is asked as well: a few times what answers take at the moment. The estimate is that
- * of TCP's retransmission timer (RFC 6298), smoothed latency and four times its smoothed deviation.
+ * Estimates how long to wait for a reply before also trying another node: a small multiple of the current
+ * latency. Like TCP's retransmission timer (RFC 6298), it uses the smoothed latency plus four times its
+ * smoothed deviation.
  */
 export class Patience {
   readonly #bounds: PatienceBounds;
@@ -30,7 +34,7 @@ export class Patience {
     this.#bounds = bounds;
   }
 
-  /** An answer took so long. */
+  /** Adds a latency sample. */
   learn(tookMs: Milliseconds): void {
     if (this.#smoothed === undefined) {
       this.#smoothed = tookMs;
@@ -41,7 +45,9 @@ export class Patience {
     this.#smoothed += (tookMs - this.#smoothed) / 8;
   }
 
-  /** For an operation whose answer was late `lates` times before: twice as long each time. */
+  /**
+   * Returns the timeout for an operation whose reply was overdue `lates` times before. It doubles each time.
+   */
   ms(lates: number): Milliseconds {
     const { min, max, first } = this.#bounds;
     const expected = this.#smoothed === undefined ? first : factor * (this.#smoothed + 4 * this.#deviation);

@@ -1,6 +1,7 @@
 /**
- * What clients ask of the world. A load process gives them timers and TCP, the simulation virtual time and links; who is asked, when
- * again, and how an operation ends is decided in between, once for both.
+ * The interfaces that clients need from their environment. The load process implements them with timers and
+ * TCP, and the simulation with virtual time and links. Routing, retries and completion logic are shared by
+ * both.
  */
 import type { Milliseconds, OperationId } from '../../consensus/replica.ts';
 import type { EventId } from '../../trace/model/events.ts';
@@ -8,45 +9,52 @@ import type { Answer, ReadHow } from '../host/ports.ts';
 import type { PeerAddress } from '../node-messages.ts';
 
 export interface ClientClock {
-  /** Since any fixed moment; it never decreases. */
+  /** Returns the monotonic time since an arbitrary origin. */
   now(): Milliseconds;
-  /** Calls `task` once, after so long or up to half a millisecond before. Nothing calls it off. */
+  /** Calls `task` once after `ms`, or up to half a millisecond earlier. It cannot be cancelled. */
   after(ms: Milliseconds, task: () => void): void;
-  /** Calls `task` once, after what arrives together has arrived. */
+  /** Calls `task` once, after all input that is currently arriving has been handled. */
   soon(task: () => void): void;
 }
 
-/** An operation as a node is asked to run it. */
+/** An operation in the form in which it is sent to a node. */
 export interface ClientRequest {
   readonly id: OperationId;
-  /** The state machine's command as text. */
+  /** The encoded state machine command. */
   readonly data: string;
   readonly read: ReadHow;
-  /** The client's `invoke` event, and its number. */
+  /** The id of the client's `invoke` event. `invokeSeq` is its sequence number. */
   readonly invokeId: EventId;
   readonly invokeSeq: number;
 }
 
 /**
- * A connection to one node, made again whenever it breaks. A request arrives once at most, and gets one answer at most. `refused` promises
- * that this request takes no effect: a line that cannot know that answers `uncertain`.
+ * A connection to one node that reconnects automatically. Each request is delivered at most once and answered
+ * at most once. `refused` guarantees that the request had no effect. If that is not certain, the answer is
+ * `uncertain`.
  */
 export interface ClientLine {
-  /** It can take requests now. */
+  /** True if the connection can accept requests. */
   readonly open: boolean;
-  /** Connects. */
+  /** Starts connecting. */
   start(): void;
-  /** Sends the requests, in order. @returns how many left and why not all, if so */
+  /**
+   * Sends the requests in order. If not all can be sent, returns how many were sent and why the rest were
+   * not.
+   */
   send(requests: readonly ClientRequest[]): { readonly sent: number; readonly reason: string } | undefined;
-  /** Ends it for good. What has no answer is told to be lost, if it was open. */
+  /** Closes the connection permanently. If it was open, unanswered requests are reported as lost. */
   end(reason: string): void;
 }
 
-/** Never called from within `send`. */
+/** Connection callbacks. They are never called from within `send`. */
 export interface ClientLineEvents {
-  /** The connection stands. */
+  /** Called when the connection is established. */
   up(): void;
-  /** It broke, or cannot be made. Nothing that was sent over it is answered any more. */
+  /**
+   * Called when the connection breaks or cannot be established. Requests already sent on it will not be
+   * answered.
+   */
   down(reason: string): void;
   answers(answers: readonly Answer[]): void;
 }

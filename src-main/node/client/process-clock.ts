@@ -5,7 +5,7 @@ import type { ClientClock } from './ports.ts';
 
 const nowNs = (): Nanoseconds => Math.round(performance.now() * 1e6);
 
-/** The time of a load process. */
+/** The real-time clock of a load process. */
 export class ProcessClock implements ClientClock {
   readonly #dueTimes = new DueTimes(nowNs);
 

@@ -24,40 +24,54 @@ export interface SessionOptions {
   readonly connect: Connect;
   readonly members: readonly PeerAddress[];
   readonly recorder: Recorder;
-  /** An operation without an answer after this long ends. */
+  /** An operation with no reply after this long times out. */
   readonly timeoutMs: number;
-  /** How a read is made unless it says otherwise. */
+  /** The default read mode. */
   readonly reads: 'log' | ReadMode;
-  /** Nobody leads: every node takes commands, and each client keeps to one. */
+  /**
+   * True if the protocol has no leader. Every node then accepts commands, and each client sticks to one node.
+   */
   readonly asksAny?: boolean;
-  /** An operation without an answer is sent again under its own id (dissertation §6.3): the state machine applies it once. */
+  /**
+   * If true, an unanswered operation is retried with the same id, and the state machine applies it only once
+   * (dissertation §6.3).
+   */
   readonly retries: boolean;
-  /** With `retries`, how long an answer may take before another node is asked as well; a share of the timeout unless said. */
+  /**
+   * With `retries`, how long to wait for a reply before also trying another node. Defaults to a fraction of
+   * the timeout.
+   */
   readonly patience?: PatienceBounds;
-  /** Uniform in [0, 1). */
+  /** Returns a uniform random number in [0, 1). */
   readonly random: () => number;
 }
 
 const hopsMax = 3;
 const sweepMsMin = 20;
-/** No election takes longer. Whoever waits longer waits for what somebody does next, and when the run ends nobody does. */
+/**
+ * No election takes longer than this. A longer timeout is meant for interactive use, so it is shortened when
+ * the run ends.
+ */
 const patientMs = 20_000;
-/** Then only answers that are on their way are waited for. */
+/** The shortened timeout, which is just long enough for replies that are already in flight. */
 const leavingMs = 1_000;
-/** Late answers are looked for so often in the shortest time that one may take. */
+/** How many times per minimum retry timeout the session checks for overdue replies. */
 const sweepsInPatience = 7.5;
 
 /**
- * The clients' way to the cluster, on processes and in the simulation: one connection to each node, shared by all its clients. It finds
- * the leader by redirection and repeats what was certainly not applied. While no leader is known operations wait, and one at a time asks
- * the nodes in turn. An operation that was sent and has no answer ends as unknown when its connection breaks or its time is over; with
- * `retries` other nodes are asked as well until then, also when an answer is only late.
+ * The clients' access to the cluster, both real and simulated. It keeps one connection per node, shared by
+ * all clients.
+ *
+ * It finds the leader by following redirects, and retries operations that were definitely not applied. While
+ * no leader is known, operations wait and one at a time probes the nodes. An operation that was sent but not
+ * answered ends as unknown when its connection breaks or it times out. With `retries`, it is instead retried
+ * on other nodes until the timeout, even if the reply is merely overdue.
  */
 export class ClientSession {
   readonly #clock: ClientClock;
   readonly #recorder: Recorder;
   #timeoutMs: number;
-  /** How long an operation was waited for, in words. */
+  /** The timeout as a phrase for error messages. */
   #waited: string;
   readonly #reads: 'log' | ReadMode;
   readonly #asksAny: boolean;
@@ -65,7 +79,7 @@ export class ClientSession {
   readonly #patience: Patience;
   readonly #sweepMs: Milliseconds;
   readonly #ring: NodeRing;
-  /** In the order of their invocation, so that the first to run out of time stands first. */
+  /** Operations in flight, in invocation order, so the first one is the next to time out. */
   readonly #underWay = new Passing<Operation, Operation>();
   readonly #search: LeaderSearch;
   #isFlushing = false;
@@ -99,17 +113,17 @@ export class ClientSession {
     });
   }
 
-  /** Connects to every node. Calls may be made at once. */
+  /** Connects to every node. Calls may be made immediately. */
   start(): void {
     this.#ring.start();
   }
 
-  /** When every node has been reached once or has failed to answer, which takes a second at most. */
+  /** Resolves once every node has been reached or has failed to connect, which takes at most a second. */
   async ready(): Promise<void> {
     await this.#ring.tried();
   }
 
-  /** Replaces the address book. What was sent to a node that is not in it any more counts as lost. */
+  /** Replaces the list of node addresses. Requests that were sent to a removed node count as lost. */
   readdress(members: readonly PeerAddress[]): void {
     for (const node of this.#ring.readdress(members)) {
       this.#search.lost(node);
@@ -118,19 +132,21 @@ export class ClientSession {
     }
   }
 
-  /** Nodes that are connected. */
+  /** The number of connected nodes. */
   get reachable(): number {
     return this.#ring.lines.filter((node) => node.open).length;
   }
 
-  /** Operations that have not ended. */
+  /** The number of operations in flight. */
   get underWay(): number {
     return this.#underWay.size;
   }
 
   /**
-   * Begins an operation; `done` is called once, when it ends.
-   * @throws RangeError when the call has no key, or key or value are too long; nothing is recorded then
+   * Starts an operation. `done` is called once, when it completes.
+   *
+   * @throws RangeError if the key is missing, or the key or value is too long. Nothing is recorded in that
+   *   case.
    */
   call(
     id: OperationId,
@@ -157,7 +173,10 @@ export class ClientSession {
     else this.#toPreferred(operation, operation.preferred);
   }
 
-  /** The run ends: resolves when everything under way has. Its timeout bounds that, unless it was made for a person's pace. */
+  /**
+   * Resolves when all operations in flight have completed at the end of a run. The timeout bounds the wait,
+   * and a long interactive timeout is shortened first.
+   */
   async settled(): Promise<void> {
     if (this.#underWay.size === 0) return;
     if (this.#timeoutMs > patientMs) {
@@ -217,7 +236,7 @@ export class ClientSession {
     this.#clock.soon(() => this.#flush());
   }
 
-  /** The records of everything that leaves are written first; then one frame a node. */
+  /** Flushes the recorded events first, and then sends one frame per node. */
   #flush(): void {
     this.#isFlushing = false;
     this.#recorder.flush();
@@ -257,12 +276,18 @@ export class ClientSession {
     }
   }
 
-  /** Only a leader answers what went through the log; other reads a follower may serve, and then no better place is known. */
+  /**
+   * Updates the known leader after a reply. Only a leader answers operations that go through the log. A
+   * follower may serve other reads, so such a reply counts only if no leader is known.
+   */
   #servedBy(node: NodeLine, { read }: Operation): void {
     if (read === 'log' || (read !== 'stale' && this.#search.leader === undefined)) this.#search.found(node);
   }
 
-  /** That attempt certainly was not applied: follows the redirection, if it leads anywhere, or waits for a leader. */
+  /**
+   * Handles an attempt that was definitely not applied. Follows the redirect if it is usable, and otherwise
+   * waits for a leader.
+   */
   #refused(operation: Operation, by: NodeLine, hint: NodeId | null, reason: string): void {
     operation.refusal = `${by.id}: ${reason}`;
     if (operation.isBound) {
@@ -280,7 +305,10 @@ export class ClientSession {
     } else if (current) this.#search.park(operation);
   }
 
-  /** Nobody can say what became of an attempt that was sent. Sent again, the operation takes effect once. */
+  /**
+   * Handles an attempt whose outcome is unknown. With `retries`, it is sent again and still takes effect only
+   * once.
+   */
   #lost(operation: Operation, node: NodeLine, error: string): void {
     if (!this.#retries || this.#over || operation.isBound) {
       this.#lose(operation, node.id, error);
@@ -313,7 +341,7 @@ export class ClientSession {
     if (expired) this.#search.dropEnded();
   }
 
-  /** Operations whose answers are late wait for what one of them learns from another node. */
+  /** Parks operations whose replies are overdue, so that one of them probes the other nodes. */
   #askElsewhere(nowMs: Milliseconds): void {
     for (const node of this.#ring.lines) {
       for (const operation of node.takeLate(nowMs)) {
@@ -340,7 +368,7 @@ export class ClientSession {
     this.#complete(operation, { outcome: 'unknown', value: null, index: null, node, error, read: 'log' });
   }
 
-  /** The operation certainly took no effect. */
+  /** Completes an operation that definitely had no effect. */
   #fail(operation: Operation, error: string): void {
     this.#complete(operation, { outcome: 'fail', value: null, index: null, node: null, error, read: 'log' });
   }
@@ -358,7 +386,9 @@ export class ClientSession {
   }
 }
 
-/** The answer of this node decides what comes next; otherwise another was asked since, or the operation is parked. */
+/**
+ * True if the operation is waiting for this node's reply, and is neither parked nor waiting for another node.
+ */
 function isCurrent({ asked, waiting }: Operation, { id }: NodeLine): boolean {
   return waiting && asked === id;
 }

@@ -2,13 +2,14 @@ import type { Milliseconds } from '../../consensus/replica.ts';
 import type { ClientClock } from './ports.ts';
 
 /**
- * The clients' clock, which can be made to stand still, as those of the nodes do while a cluster goes one message at a time: nobody runs out of
- * patience then. What is to be done after a while is done all the same, because clients go on looking for a leader.
+ * A client clock that can be frozen together with the nodes' clocks, so that operations do not time out while
+ * the cluster is stepped one message at a time. Scheduled tasks still run, so clients keep looking for a
+ * leader.
  */
 export class StandingClock implements ClientClock {
   readonly #clock: ClientClock;
   #stoodMs: Milliseconds = 0;
-  /** It stands still since then. */
+  /** When the clock was frozen, or undefined while it is running. */
   #sinceMs: Milliseconds | undefined;
 
   constructor(clock: ClientClock) {

@@ -4,7 +4,7 @@ import { OutgoingLink } from '../transport/outgoing-link.ts';
 import { inFrames, readAnswers, requestsFrame } from '../transport/wire.ts';
 import type { ClientLine, ClientLineEvents, ClientRequest, Connect } from './ports.ts';
 
-/** Connects the clients of this process to nodes on this machine. */
+/** Returns a factory that connects this process's clients to local nodes over TCP. */
 export function overTcp(self: Self): Connect {
   return (to, events) => new TcpLine(self, to, events);
 }
@@ -35,7 +35,7 @@ class TcpLine implements ClientLine {
     this.#link.start();
   }
 
-  /** In as few frames as hold them. */
+  /** Sends the requests in as few frames as possible. */
   send(requests: readonly ClientRequest[]): { sent: number; reason: string } | undefined {
     const invokeIncarnation = this.#incarnation;
     let sent = 0;

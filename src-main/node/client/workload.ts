@@ -8,28 +8,34 @@ import type { ClientClock } from './ports.ts';
 import type { ClientSession } from './session.ts';
 
 export interface WorkloadShape {
-  /** Each has one operation under way at most. 0 ends the workload. */
+  /** The number of clients, each with at most one operation in flight. 0 stops the workload. */
   readonly clients: number;
-  /** Open loop: so many operations are due a second, over all clients. Absent: each client calls again when it was answered. */
+  /**
+   * The total operations per second for an open-loop workload. If absent, each client starts its next
+   * operation when the last one completes.
+   */
   readonly perSecond?: number | undefined;
   readonly keys: number;
-  /** Length of a written value; never shorter than the operation's id, which makes every value unique. */
+  /** The length of each written value. A value always contains the operation id, which makes it unique. */
   readonly valueBytes: number;
-  /** Share of reads, 0..1. */
+  /** The fraction of operations that are reads, from 0 to 1. */
   readonly readRatio: number;
 }
 
 export interface WorkloadHabits {
-  /** Operations are numbered from here on, so that a load process started again repeats no id; 1 unless said. */
+  /** The first operation number, so that a restarted load process does not reuse ids. Defaults to 1. */
   readonly firstNumber?: number;
-  /** In a closed loop, how long a client rests before its next call; absent: not at all. */
+  /** Returns a client's think time between calls in a closed loop. If absent, there is none. */
   readonly restMs?: () => Milliseconds;
 }
 
-/** A failed call comes back at once, so a client waits before its next one instead of spinning. */
+/** A call can fail immediately, so a client waits this long before the next one to avoid a busy loop. */
 const pauseAfterFailureMs = 20;
 
-/** N clients that write (and read) random keys, one operation at a time each. The shape can change while it runs. */
+/**
+ * A set of clients that read and write random keys, each with one operation at a time. Its settings can
+ * change while it runs.
+ */
 export class Workload {
   readonly #session: ClientSession;
   readonly #clock: ClientClock;
@@ -37,15 +43,18 @@ export class Workload {
   readonly #firstNumber: number;
   readonly #restMs: (() => Milliseconds) | undefined;
   #shape: WorkloadShape = { clients: 0, keys: 1, valueBytes: 0, readRatio: 0 };
-  /** Operations begun by client n (at n - 1). Kept when the client rests, so that ids never repeat. */
+  /**
+   * The number of operations started by client n, at index n - 1. It is kept while the client is idle, so
+   * that ids never repeat.
+   */
   readonly #begun: number[] = [];
-  /** Whether client n (at n - 1) has an operation under way, rests before its next one, or waits until one is due. */
+  /** True at index n - 1 if client n has an operation in flight or is waiting to start the next one. */
   readonly #busy: boolean[] = [];
   #arrivals: DueCalls | undefined;
-  /** Watches how operations end, while there is one. */
+  /** If set, receives the outcome and latency of each operation. */
   meter: Meter | undefined;
 
-  /** `random` is uniform in [0, 1). */
+  /** `random` returns a uniform number in [0, 1). */
   constructor(
     session: ClientSession,
     clock: ClientClock,
@@ -59,12 +68,15 @@ export class Workload {
     this.#restMs = restMs;
   }
 
-  /** Operations begun by all clients together. */
+  /** The total number of operations started by all clients. */
   get begun(): number {
     return this.#begun.reduce((sum, begun) => sum + begun, 0);
   }
 
-  /** Calls that were due by the shape before and have not begun are off. */
+  /**
+   * Changes the workload settings. Calls that were due under the old settings but have not started are
+   * cancelled.
+   */
   set(shape: WorkloadShape): void {
     this.#shape = shape;
     for (const client of this.#arrivals?.end() ?? []) this.#busy[client - 1] = false;
@@ -91,7 +103,10 @@ export class Workload {
     this.#clock.after(this.#restMs(), () => this.#begin(client));
   }
 
-  /** The client goes on as the workload wants it now, or has no more to do. */
+  /**
+   * Starts the client's next operation under the current settings, or retires the client if it is no longer
+   * needed.
+   */
   #begin(client: number): void {
     const isWanted = client <= this.#shape.clients;
     this.#busy[client - 1] = isWanted;

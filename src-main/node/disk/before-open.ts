@@ -5,11 +5,13 @@ import { scanWal } from './wal-scan.ts';
 import type { WalScan } from './wal-scan.ts';
 
 /**
- * Looks at a database's files before SQLite does, since SQLite would take damage in the write-ahead log for its end.
+ * Checks a database's files before SQLite opens them, because SQLite would treat corruption in the
+ * write-ahead log as the end of the log.
  *
- * @param claim what was synced according to the mark; undefined if nothing is claimed
- * @returns what is missing from the write-ahead log, unless the main file turns out to hold it: another program may have moved it there
- * @throws DamagedDiskError when synced commits are missing or unreadable
+ * @param claim What the synced mark says was synced, or undefined if it says nothing.
+ * @returns An error for data missing from the write-ahead log. The caller throws it unless the main file has
+ *   the data, which happens if another program ran a checkpoint.
+ * @throws DamagedDiskError if synced commits are missing or unreadable.
  */
 export function checkBeforeOpen(
   databaseFile: string,

@@ -1,8 +1,8 @@
 const WAITING_MAX = 1024;
 
 /**
- * The names of what has changed, each once. Twins are sorted out many at a time: the set leaves the processor's cache between two
- * writes, and a look at it for every entry takes a sixth of the time of applying that.
+ * A set of changed names. Duplicates are removed in batches, because the set drops out of the CPU cache
+ * between writes, and a lookup per entry would take a sixth of the time needed to apply it.
  */
 export class ChangedNames {
   readonly #names = new Set<string>();

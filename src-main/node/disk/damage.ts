@@ -1,13 +1,16 @@
 import { reasonOf } from '../../runtime/reason.ts';
 /**
- * The disk holds something that a correct node never wrote, or lacks something that it did write. The node must not
- * run on it: a replica that forgot a vote or an entry can break the promises it made to the others.
+ * Thrown if the disk contains data that a correct node never wrote, or lacks data that it did write. The node
+ * must not start, because a replica that has lost a vote or an entry can violate safety.
  */
 export class DamagedDiskError extends Error {
-  /** The file that is damaged. */
+  /** The path of the damaged file. */
   readonly file: string;
 
-  /** `place` names row, frame or byte offset; `found` says what is wrong there; `remedy` what a person can do. */
+  /**
+   * `place` names the row, frame or byte offset, `found` describes the problem, and `remedy` tells the user
+   * what to do.
+   */
   constructor(file: string, place: string, found: string, remedy: string = restoreRemedy) {
     super(`${file} is damaged at ${place}: ${found}. ${remedy}`);
     this.name = 'DamagedDiskError';
@@ -18,11 +21,14 @@ export class DamagedDiskError extends Error {
 export const restoreRemedy =
   "The node was not started, because it may have forgotten votes or entries that others rely on. Restore the node's folder from a copy made while it was stopped, or start a new cluster.";
 
-/** For a disk that has forgotten something and cannot be mended. */
+/** The remedy for a disk that has lost data and cannot be repaired. */
 export const replaceRemedy =
   'The node was not started, because it may have forgotten votes or entries that others rely on. Replace the node: it comes back with an empty disk and a new storage id, as a learner, and gets everything from the others.';
 
-/** What is durable is unknown after this, so the process must end: a retry that succeeds proves nothing. */
+/**
+ * Creates the error for a failed write. The process must exit, because it is unknown what is durable and a
+ * successful retry proves nothing.
+ */
 export function failedWrite(file: string, cause: unknown): Error {
   const why = reasonOf(cause);
   return new Error(
@@ -31,7 +37,7 @@ export function failedWrite(file: string, cause: unknown): Error {
   );
 }
 
-/** The disk is empty or belongs to another node, run or format. */
+/** Thrown if the disk is unexpectedly empty, belongs to another node or run, or has a different format. */
 export class ForeignDiskError extends Error {
   constructor(message: string) {
     super(message);

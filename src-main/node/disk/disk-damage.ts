@@ -1,11 +1,11 @@
-/** What happens to a disk while its node is down: a bit rots, an older copy comes back, everything is gone. */
+/** Faults applied to a disk while its node is down: flipping a bit, restoring an older copy, or wiping it. */
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { scanWal, walFrameHeaderBytes, walHeaderBytes } from './wal-scan.ts';
 
 export type RottenFile = 'log' | 'wal' | 'state' | 'snapshot';
 
-/** Which bit was flipped where. */
+/** The location of a flipped bit. */
 export interface FlippedBit {
   readonly file: string;
   readonly byte: number;
@@ -14,16 +14,17 @@ export interface FlippedBit {
 
 const pageBytes = 4096;
 
-/** Why no bit of such a file can be flipped, as a part of a sentence; undefined if one can. */
+/** Returns a phrase that explains why no bit can be flipped in this kind of file, or undefined if one can. */
 export function nothingToRot(folder: string, file: RottenFile | undefined): string | undefined {
   return fileToRot(folder, file) === undefined ? `there is no ${file ?? 'log'} on its disk yet` : undefined;
 }
 
 /**
- * Flips one bit, chosen by `random` (uniform in [0, 1)), among the bytes that say something: in the write-ahead log among the frames that
- * are in force, elsewhere among bytes that are not zero. Without a file named it is the log, wherever most of it is.
+ * Flips one random bit in meaningful data: a committed frame of a write-ahead log, or a non-zero byte of any
+ * other file. If `file` is undefined, it targets the log, preferring its write-ahead log. `random` returns a
+ * uniform number in [0, 1).
  *
- * @throws when there is no such file
+ * @throws Error if there is no such file.
  */
 export function rot(folder: string, file: RottenFile | undefined, random: () => number): FlippedBit {
   const name = fileToRot(folder, file);
@@ -41,16 +42,16 @@ export function wipe(folder: string): void {
   rmSync(folder, { recursive: true, force: true });
 }
 
-/** The node must not be running, or be stopped. Replaces the copy before. */
+/** Copies a node's disk, replacing any earlier copy. The node must be down or paused. */
 export function copyDisk(folder: string, copy: string): void {
   rmSync(copy, { recursive: true, force: true });
   mkdirSync(copy, { recursive: true });
   cpSync(folder, copy, { recursive: true });
-  // Shared memory: on a disk that is put back it would be that of another life.
+  // Remove the shared-memory files, which would be stale when the copy is restored.
   for (const file of readdirSync(copy)) if (file.endsWith('-shm')) rmSync(join(copy, file));
 }
 
-/** The disk of a node that is down gives way to a copy, which stays. */
+/** Replaces the disk of a stopped node with a copy. The copy is kept. */
 export function putBack(copy: string, folder: string): void {
   wipe(folder);
   cpSync(copy, folder, { recursive: true });
@@ -89,7 +90,10 @@ function committedBytes(folder: string): number {
   return existsSync(path) ? bytesInForce(readFileSync(path)) : 0;
 }
 
-/** Up to the end of the last commit; behind it stand zeros, or what a log before this one left. */
+/**
+ * Returns the length of the write-ahead log up to its last commit. Only zeros or leftovers from an earlier
+ * log follow.
+ */
 export function bytesInForce(wal: Buffer): number {
   const { committedFrames } = scanWal(wal, pageBytes);
   return committedFrames === 0 ? 0 : walHeaderBytes + committedFrames * (walFrameHeaderBytes + pageBytes);

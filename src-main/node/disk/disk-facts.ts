@@ -3,20 +3,20 @@ import type { LogIndex, Persist, Row } from '../../consensus/replica.ts';
 import type { DurableFacts } from '../host/ports.ts';
 import { RaftFacts } from './raft-facts.ts';
 
-/** Follows what a disk holds while it is written. */
+/** Tracks a summary of a disk's contents as it is written. */
 export interface DiskFacts extends DurableFacts {
-  /** The entry of the newest snapshot; 0 without one. */
+  /** The index of the latest snapshot, or 0 if there is none. */
   readonly snapshotIndex: LogIndex;
   load(rows: readonly Row[]): void;
-  /** A write has become durable. */
+  /** Updates the summary with a write that has become durable. */
   absorb(persist: Persist): void;
   copy(): DurableFacts;
 }
 
-/** By what each protocol's rows mean. */
+/** Creates the tracker that understands each protocol's rows. */
 export const DISK_FACTS: Readonly<Record<ProtocolId, () => DiskFacts>> = {
   raft: () => new RaftFacts(),
-  // A promise stands where a vote would, and the rows that are looked at are named alike.
+  // Paxos stores its promise where Raft stores the vote, and the relevant rows have the same names.
   paxos: () => new RaftFacts(),
   'basic-paxos': () => new RaftFacts(),
 };

@@ -1,14 +1,14 @@
 import type { ActingFault, DiskFault } from '../../trace/model/faults/fault.ts';
 
-/** What is to go wrong at the next writes. */
+/** The faults to inject into upcoming writes. */
 export interface DiskFaults {
-  /** Nothing is synced, though the node believes so. */
+  /** If true, fsync does nothing, although the node believes that it succeeded. */
   readonly lying: boolean;
-  /** Nothing is moved out of the write-ahead log meanwhile. */
+  /** If true, the write-ahead log is not checkpointed. */
   readonly checkpointsOff: boolean;
-  /** No more than this can be written; undefined: as much as there is room for. */
+  /** The number of bytes that can still be written, or undefined for no injected limit. */
   readonly bytesLeft: number | undefined;
-  /** A write was committed, and is about to count as synced: what becomes of it? */
+  /** Called when a committed write is about to count as synced. Returns what happens to it. */
   committed(): 'synced' | 'sync-failed' | 'power-lost';
 }
 
@@ -25,14 +25,14 @@ interface Countdown {
   left: number;
 }
 
-/** The faults that act on a node's disk, as far as its log heeds them. */
+/** The active disk faults that affect a node's log. */
 export class InjectedDiskFaults implements DiskFaults {
   lying = false;
   checkpointsOff = false;
   bytesLeft: number | undefined;
   #countdowns: readonly Countdown[] = [];
 
-  /** Replaces the faults before; what counts down goes on counting. */
+  /** Replaces the active faults. Countdowns of faults that remain active continue. */
   set(faults: readonly ActingFault[]): void {
     const of = <T extends DiskFault['type']>(type: T) =>
       faults.find(({ fault }) => fault.type === type)?.fault as

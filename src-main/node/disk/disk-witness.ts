@@ -1,10 +1,11 @@
 /**
- * What a disk was given to write last, noted outside of it: a disk that comes back as an older copy carries the right storage id, and
- * its log is a sound prefix, so nothing on it says that votes and entries are missing. The same idea guards sealed storage against
- * being rolled back (a counter that the storage cannot turn back).
+ * Records a disk's last write in a file outside the disk, to detect rollback. An older copy of the disk has
+ * the right storage id and a valid log prefix, so nothing on it shows that votes and entries are missing.
+ * Sealed storage uses the same idea, with a counter that the storage cannot roll back.
  *
- * Before each commit the note names the digest of the rows (`LastRows`) as they are and as they will be, after it only the latter; a disk
- * must hold one that it names. It is written and not synced: a kill leaves it whole, and a power loss, which may take it back, takes the writes back with it.
+ * Before each commit, the witness stores the old and the new digest of the rows (`LastRows`). After the
+ * commit, it stores only the new one. The disk must match a stored digest. The file is not synced: a kill
+ * leaves it intact, and a power loss that reverts it also reverts the writes.
  */
 import { closeSync, constants, mkdirSync, openSync, readSync, writeSync } from 'node:fs';
 import { dirname } from 'node:path';
@@ -23,7 +24,10 @@ export class DiskWitness {
     this.#note = openSync(file, constants.O_RDWR | constants.O_CREAT, 0o644);
   }
 
-  /** Whether a disk of this digest can be the one that was written last. A note that is missing, torn or damaged knows nothing. */
+  /**
+   * True if a disk with this digest can be the one that was written last. A missing, torn or damaged witness
+   * accepts any digest.
+   */
   vouchesFor(digest: number): boolean {
     const bytes = Buffer.alloc(noteBytes);
     if (readSync(this.#note, bytes, 0, noteBytes, 0) !== noteBytes) return true;
@@ -32,24 +36,24 @@ export class DiskWitness {
     return bytes.readUInt32LE(4) === digest || bytes.readUInt32LE(8) === digest;
   }
 
-  /** The note as it stands in its file. */
+  /** The raw contents of the witness file. */
   get bytes(): Buffer {
     const bytes = Buffer.alloc(noteBytes);
     return bytes.subarray(0, readSync(this.#note, bytes, 0, noteBytes, 0));
   }
 
-  /** The disk as it is found, from which the next write leads on. */
+  /** Sets the digest of the disk as it was opened. */
   begin(digest: number): void {
     this.#now = digest;
   }
 
-  /** The disk is about to hold rows of this digest. */
+  /** Records that the disk is about to have this digest. */
   announce(digest: number): void {
     this.#write(this.#now, digest);
     this.#now = digest;
   }
 
-  /** It holds what was announced. */
+  /** Records that the announced write has completed. */
   confirm(): void {
     this.#write(this.#now, this.#now);
   }
