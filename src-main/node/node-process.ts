@@ -229,6 +229,6 @@ export class NodeProcess {
 function portOf({ id, members }: NodeStart): number {
   const own = members.find((member) => member.id === id);
   if (own === undefined)
-    throw new Error(`${id} is not among the members ${members.map((member) => member.id).join(', ')}`);
+    throw new Error(`${id} is not one of the members (${members.map((member) => member.id).join(', ')})`);
   return own.port;
 }

@@ -126,7 +126,10 @@ function compareWithEachOther(disks: readonly Disk[], place: string): Compared {
     byApplied.set(applied, other);
     const flaw = difference(pairs, other.pairs);
     if (flaw !== undefined)
-      flaws.set(node, `the state of ${node} at ${place} ${applied} is not that of ${other.node}: ${flaw}`);
+      flaws.set(
+        node,
+        `the state of ${node} at ${place} ${applied} differs from the state of ${other.node}: ${flaw}`,
+      );
   }
   return { flaws, strays: new Set(), misplaced: new Set() };
 }

@@ -17,7 +17,7 @@ const { say, fail } = connectToParent<FromLoad>({
 process.on('message', (message: ToLoad) => {
   switch (message.kind) {
     case 'start':
-      if (load !== undefined) throw new Error('this load process has been started already');
+      if (load !== undefined) throw new Error('this load process has already been started');
       load = new LoadProcess(message);
       whenBusy(() => load?.begun ?? 0, compileSoon);
       load.run().then(() => say({ kind: 'ready' }), fail);

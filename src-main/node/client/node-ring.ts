@@ -56,7 +56,7 @@ export class NodeRing {
     for (const line of made) this.#byId.set(line.id, line);
     this.#lines = [...this.#byId.values()];
     if (this.#started) for (const line of made) line.start();
-    for (const line of gone) line.end(`${line.id} is not at that address any more`);
+    for (const line of gone) line.end(`${line.id} is no longer at that address`);
     if (this.#started) this.#resolveIfTried();
     return gone;
   }

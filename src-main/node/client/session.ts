@@ -128,7 +128,7 @@ export class ClientSession {
     for (const node of this.#ring.readdress(members)) {
       this.#search.lost(node);
       for (const operation of node.takeStaged())
-        this.#refused(operation, node, null, `${node.id} is not at that address any more`);
+        this.#refused(operation, node, null, `${node.id} is no longer at that address`);
     }
   }
 
@@ -189,7 +189,7 @@ export class ClientSession {
   end(): void {
     this.#over = true;
     this.#search.end();
-    this.#ring.end('the client has ended');
+    this.#ring.end('the client has shut down');
   }
 
   #up(node: NodeLine): void {
@@ -201,7 +201,7 @@ export class ClientSession {
     this.#ring.noteTried(node);
     this.#search.lost(node);
     for (const operation of lost)
-      this.#lost(operation, node, `the connection to ${node.id} broke: ${reason}`);
+      this.#lost(operation, node, `the connection to ${node.id} was lost: ${reason}`);
   }
 
   #toServer(operation: Operation): void {
@@ -214,7 +214,7 @@ export class ClientSession {
     const node = this.#ring.get(id);
     if (node?.open === true) this.#ask(operation, node);
     else if (operation.isBound)
-      this.#fail(operation, node === undefined ? `no node ${id} is known` : `no connection to ${id}`);
+      this.#fail(operation, node === undefined ? `unknown node ${id}` : `no connection to ${id}`);
     else this.#toServer(operation);
   }
 
@@ -346,7 +346,7 @@ export class ClientSession {
     for (const node of this.#ring.lines) {
       for (const operation of node.takeLate(nowMs)) {
         operation.lates++;
-        operation.refusal = `${node.id} is silent`;
+        operation.refusal = `${node.id} is not responding`;
         if (isCurrent(operation, node)) this.#search.park(operation);
       }
     }
@@ -361,7 +361,7 @@ export class ClientSession {
       return;
     }
     const again = attempts > 1 ? `, after ${attempts} attempts` : '';
-    this.#lose(operation, asked, `no answer from ${asked} ${this.#waited}${again}`);
+    this.#lose(operation, asked, `no reply from ${asked} ${this.#waited}${again}`);
   }
 
   #lose(operation: Operation, node: NodeId | null, error: string): void {

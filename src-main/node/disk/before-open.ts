@@ -29,7 +29,7 @@ export function checkBeforeOpen(
     throw new DamagedDiskError(walFile, place, damage.found);
   }
   if (databaseBytes === 0 && scan.committedFrames > 0) {
-    const found = 'the file is missing or empty, though its write-ahead log holds commits';
+    const found = 'the file is missing or empty, although its write-ahead log contains commits';
     throw new DamagedDiskError(databaseFile, 'byte 0', found);
   }
   if (claim === undefined || claim.frames === 0) return undefined;
@@ -46,10 +46,10 @@ function uncovered(
   if (sameLog && scan.committedFrames >= claim.frames) return undefined;
   const synced = `${claim.frames} frames were synced`;
   if (bytes === 0)
-    return new DamagedDiskError(walFile, 'byte 0', `the file is missing or empty, though ${synced}`);
+    return new DamagedDiskError(walFile, 'byte 0', `the file is missing or empty, although ${synced}`);
   if (!sameLog)
-    return new DamagedDiskError(walFile, 'its header (byte 0)', `it is not the log of which ${synced}`);
+    return new DamagedDiskError(walFile, 'its header (byte 0)', `it is not the same log in which ${synced}`);
   const frame = scan.committedFrames + 1;
-  const found = `only ${scan.committedFrames} frames can be read, though ${synced}`;
+  const found = `only ${scan.committedFrames} frames can be read, although ${synced}`;
   throw new DamagedDiskError(walFile, `frame ${frame}`, found);
 }

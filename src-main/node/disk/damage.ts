@@ -19,11 +19,11 @@ export class DamagedDiskError extends Error {
 }
 
 export const restoreRemedy =
-  "The node was not started, because it may have forgotten votes or entries that others rely on. Restore the node's folder from a copy made while it was stopped, or start a new cluster.";
+  "The node was not started, because it may have lost votes or entries that other nodes rely on. Restore the node's folder from a copy made while it was stopped, or start a new cluster.";
 
 /** The remedy for a disk that has lost data and cannot be repaired. */
 export const replaceRemedy =
-  'The node was not started, because it may have forgotten votes or entries that others rely on. Replace the node: it comes back with an empty disk and a new storage id, as a learner, and gets everything from the others.';
+  'The node was not started, because it may have lost votes or entries that other nodes rely on. Replace the node: it rejoins as a learner with an empty disk and a new storage id, and catches up from the others.';
 
 /**
  * Creates the error for a failed write. The process must exit, because it is unknown what is durable and a
@@ -32,7 +32,7 @@ export const replaceRemedy =
 export function failedWrite(file: string, cause: unknown): Error {
   const why = reasonOf(cause);
   return new Error(
-    `${file}: a write failed (${why}), so it is unknown what is durable. Free space on that disk or replace it, then start the node again`,
+    `${file}: a write failed (${why}), so it is unknown which data is durable. Free up space on that disk or replace it, then restart the node`,
     { cause },
   );
 }

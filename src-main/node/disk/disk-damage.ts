@@ -28,7 +28,7 @@ export function nothingToRot(folder: string, file: RottenFile | undefined): stri
  */
 export function rot(folder: string, file: RottenFile | undefined, random: () => number): FlippedBit {
   const name = fileToRot(folder, file);
-  if (name === undefined) throw new Error(`${folder} holds no ${file ?? 'log'} in which a bit could flip`);
+  if (name === undefined) throw new Error(`${folder} has no ${file ?? 'log'} in which to flip a bit`);
   const path = join(folder, name);
   const bytes = readFileSync(path);
   const byte = name.endsWith('-wal') ? byteInForce(bytes, random) : busyByte(bytes, random);
