@@ -12,24 +12,25 @@ import type { SyncedClaim } from './synced-mark.ts';
 import { WalFile } from './wal-file.ts';
 import { walFrameHeaderBytes, walHeaderBytes } from './wal-scan.ts';
 
-/** As many pages as SQLite knows. */
+/** SQLite's maximum page count. */
 const pagesMax = 4_294_967_294;
 
 export interface DurabilityParts {
-  /** The node's. */
+  /** The node's data folder. */
   readonly folder: string;
   readonly databaseFile: string;
   readonly pageBytes: number;
-  /** A file outside of the folder (see `DiskWitness`). */
+  /** The path of the witness file, outside the data folder (see `DiskWitness`). */
   readonly witness?: string;
   readonly faults?: DiskFaults;
-  /** Ends the process at once, as a power loss does. */
+  /** Kills the process immediately, as a power loss would. */
   readonly die?: () => void;
 }
 
 /**
- * What of a log is durable, and who knows of it: the mark beside the log, the witness outside of the disk, and what a power loss would
- * leave. Here a disk lies, fails, fills up or loses its power, if a fault wants it so.
+ * Makes commits to the log durable and tracks how much is durable: in the synced mark next to the log, in the
+ * witness outside the disk, and in the state that would survive a power loss. It also injects the disk
+ * faults: lying fsync, failed fsync, full disk and power loss.
  */
 export class Durability {
   readonly #folder: string;
@@ -41,7 +42,10 @@ export class Durability {
   readonly #faults: DiskFaults;
   readonly #die: () => void;
   #syncedFrames = 0;
-  /** What is synced of a disk that lies, or has lied and not synced since; undefined: everything that was reported. */
+  /**
+   * What is really synced, if the disk is lying about fsync or has not synced since it did. Undefined if
+   * everything reported is synced.
+   */
   #truth: Platter | undefined;
   #syncs = true;
   #bytesLeft: number | undefined;
@@ -56,17 +60,20 @@ export class Durability {
     this.#die = die ?? killOwnProcess;
   }
 
-  /** What was synced according to the mark. */
+  /** What the synced mark says has been synced. */
   get claim(): SyncedClaim | undefined {
     return this.#mark.read();
   }
 
-  /** Whether a disk whose rows have this digest can be the one that was written last. */
+  /** True if a disk whose rows have this digest can be the one that was written last. */
   vouchesFor(digest: number): boolean {
     return this.#witness?.vouchesFor(digest) ?? true;
   }
 
-  /** The log is open and sound, and its rows have this digest. From now on `sync` makes commits durable, and SQLite only what it moves. */
+  /**
+   * Called once the log is open and verified, with the digest of its rows. From then on, `sync` makes commits
+   * durable, and SQLite itself syncs only checkpoints.
+   */
   begin(database: SqliteDatabase, digest: number): void {
     this.#wal = new WalFile(`${this.#file}-wal`);
     database.pragma('synchronous = NORMAL');
@@ -75,7 +82,7 @@ export class Durability {
     this.#witness?.begin(digest);
   }
 
-  /** Before a transaction: the faults that came or went since the last one take effect. */
+  /** Applies any fault changes since the last transaction. Call it before each transaction. */
   prepare(database: SqliteDatabase): void {
     const { lying, bytesLeft } = this.#faults;
     if (lying === this.#syncs) this.#lie(database, lying);
@@ -88,19 +95,20 @@ export class Durability {
     }
   }
 
-  /** Before the commit that leads to rows of this digest. */
+  /** Records the digest that the next commit will produce. Call it before committing. */
   announce(digest: number): void {
     this.#witness?.announce(digest);
   }
 
-  /** Makes that commit durable, unless the disk lies. @throws when it refuses */
+  /** Makes the last commit durable, unless the disk is lying. Throws if the fsync fails. */
   sync(): void {
     if (this.#syncs) this.#wal?.sync(walHeaderBytes + this.#syncedFrames * this.#frameBytes);
   }
 
   /**
-   * After that. @returns frames in the log
-   * @throws when the sync failed: what is durable is unknown
+   * Finishes a commit after `sync` and returns the number of frames in the write-ahead log.
+   *
+   * @throws Error if the fsync failed, after which it is unknown what is durable.
    */
   committed(digest: number): number {
     switch (this.#faults.committed()) {
@@ -125,19 +133,19 @@ export class Durability {
     return this.#faults.checkpointsOff || this.#truth !== undefined;
   }
 
-  /** Everything is about to be moved into the main file, after which the log starts anew. */
+  /** Prepares for a checkpoint, after which the write-ahead log starts again from the beginning. */
   restart(): void {
     this.#mark.withdraw();
     this.#syncedFrames = 0;
   }
 
-  /** Everything is about to be moved into the main file, for good. */
+  /** Prepares for the final checkpoint before the database is closed. */
   withdraw(): void {
     this.#mark.withdraw();
     forgetPlatter(this.#folder);
   }
 
-  /** Before the database is closed, which removes the log. */
+  /** Closes the write-ahead log file. Call it before closing the database, which deletes that file. */
   release(): void {
     this.#wal?.close();
     this.#wal = undefined;
@@ -153,7 +161,8 @@ export class Durability {
     this.#syncs = !lying;
     database.pragma(`synchronous = ${lying ? 'OFF' : 'NORMAL'}`);
     if (!lying || this.#truth !== undefined) return;
-    // Any number of the commits to come may stay, and the witness, which is no more synced than they are, names none of them.
+    // Any number of the following commits may survive. The witness is not synced either, so treat it as
+    // empty.
     this.#truth = { ...this.#platter(), witness: this.#witness === undefined ? null : '' };
     notePlatter(this.#folder, this.#truth, false);
   }

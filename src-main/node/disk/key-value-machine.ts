@@ -11,23 +11,30 @@ import { SnapshotFolder } from './snapshot-folder.ts';
 import { StateFile } from './state-file.ts';
 
 export interface KeyValueMachineOptions {
-  /** The node's own folder; made if missing. */
+  /** The node's data folder. It is created if missing. */
   readonly folder: string;
-  /** An operation that comes twice is applied once (dissertation §6.3). */
+  /** If true, a retried operation is applied only once (dissertation §6.3). */
   readonly sessions: boolean;
-  /** The entry of the snapshot that the log relies on; 0 without one. Its image is never removed. */
+  /**
+   * Returns the index of the snapshot that the log depends on, or 0 if there is none. That snapshot is never
+   * deleted.
+   */
   readonly reliedOn: () => LogIndex;
-  /** A planted bug: the applied index reaches the file before the state does. */
+  /** Enables the planted bug that stores the applied index before the state. */
   readonly storesApart?: boolean;
   readonly failpoints?: Failpoints;
 }
 
-/** What is applied reaches the file within this time: often enough for those who look, seldom enough to cost little. */
+/**
+ * Applied entries are written to the file within this time. This keeps the file reasonably current at little
+ * cost.
+ */
 const storeMsMax = 1000;
 
 /**
- * The replicated key-value store of a node. Reads and writes go to the copy in memory; what was applied is stored in `state.db` a
- * little later, many entries in one transaction, always together with the applied index, so a restart finds the two agreeing.
+ * A node's replicated key-value store. Reads and writes use the in-memory copy. Changes are written to
+ * `state.db` in batches, always in one transaction with the applied index, so the two are consistent after a
+ * restart.
  */
 export class KeyValueMachine implements Machine {
   readonly #store: KeyValueStore;
@@ -36,14 +43,16 @@ export class KeyValueMachine implements Machine {
   readonly #failpoints: Failpoints;
   readonly #dirtyKeys = new ChangedNames();
   readonly #dirtyClients = new ChangedNames();
-  /** While it is, nothing is given to it to apply. */
+  /** While true, the host gives it no entries to apply. */
   busy = false;
-  /** Set while something applied is not stored. */
+  /** The timer for the next write. It is set while there are unsaved changes. */
   #storing: NodeJS.Timeout | undefined;
 
   /**
-   * Opens `state.db`. One that is behind the log's beginning, because a crash came between, gives way to the snapshot.
-   * @throws DamagedDiskError when what is found cannot be trusted, or the snapshot that the log relies on is missing
+   * Opens `state.db`. If a crash left it behind the snapshot that the log depends on, it is restored from
+   * that snapshot.
+   *
+   * @throws DamagedDiskError if the file is corrupt or that snapshot is missing.
    */
   constructor({
     folder,
@@ -57,7 +66,7 @@ export class KeyValueMachine implements Machine {
     this.#store = new KeyValueStore(sessions);
     this.#snapshots = new SnapshotFolder(folder, reliedOn, () => this.applied);
     const snapshot = reliedOn();
-    // Needed for a follower some day, if not now: better to know at once.
+    // Verify the snapshot now, even if it is not needed until a follower asks for it.
     const image = snapshot === 0 ? undefined : this.#snapshots.read(snapshot);
     this.#file = new StateFile(folder, storesApart);
     try {
@@ -80,7 +89,11 @@ export class KeyValueMachine implements Machine {
     return results;
   }
 
-  /** Stores what was applied, now. @throws when the disk refuses; memory is then ahead of the disk, and the process must end */
+  /**
+   * Writes all unsaved changes immediately.
+   *
+   * @throws Error if the write fails. Memory is then ahead of the disk, and the process must exit.
+   */
   store(): void {
     if (this.#storing === undefined) return;
     this.#forgetStoring();
@@ -131,13 +144,13 @@ export class KeyValueMachine implements Machine {
     this.#file.close();
   }
 
-  /** Ends it as a crash would: what is not stored is lost. */
+  /** Closes the store as a crash would, losing unsaved changes. */
   abandon(): void {
     this.#forgetStoring();
     this.#file.close();
   }
 
-  /** Pairs, sessions and applied index change together, in memory and on disk. */
+  /** Replaces the pairs, sessions and applied index together, in memory and on disk. */
   #replaceBy(index: LogIndex, image: Uint8Array): void {
     const flaw = this.#store.restore([image]);
     if (flaw !== undefined) this.#snapshots.damaged(index, flaw);

@@ -6,13 +6,14 @@ interface LastRow {
 }
 
 /**
- * The last row of each space with its checksum, digested into one number. A replica's last log row carries the chain hash of the whole
- * log, so that two files with the same digest hold the same term, vote, log and snapshot.
+ * Tracks the last row of each space and combines their checksums into one digest. The last log row contains
+ * the chain hash of the whole log, so two files with the same digest have the same term, vote, log and
+ * snapshot.
  */
 export class LastRows {
   readonly #bySpace = new Map<string, LastRow | undefined>();
 
-  /** Whether rows `from..to` of the space include its last one. */
+  /** True if the range `from..to` includes the last row of the space. */
   includes(space: string, from: number, to: number): boolean {
     const last = this.#bySpace.get(space);
     return last !== undefined && from <= last.key && last.key <= to;
@@ -23,12 +24,12 @@ export class LastRows {
     if (last === undefined || key >= last.key) this.#bySpace.set(space, { key, checksum });
   }
 
-  /** What is the last row now that others were removed; undefined: none. */
+  /** Sets the last row of a space after a deletion. Undefined means that the space is empty. */
   replace(space: string, last: LastRow | undefined): void {
     this.#bySpace.set(space, last);
   }
 
-  /** 32 bits. */
+  /** The 32-bit digest of the last rows. */
   get digest(): number {
     let digest = 0;
     for (const [space, last] of this.#bySpace) {

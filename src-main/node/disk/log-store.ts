@@ -21,48 +21,51 @@ import { assertContiguous, lastRowOf, loadRows, rowChecksum, tableOf } from './r
 import { syncFolder } from './sync-folder.ts';
 
 export interface LogStoreOptions {
-  /** The node's own folder; made if missing. */
+  /** The node's data folder. It is created if missing. */
   readonly folder: string;
-  /** The disk must carry this id; a new disk is given it. */
+  /** The id that the disk must have. A new disk is assigned this id. */
   readonly storageId: string;
-  /** The protocol whose rows it keeps. */
+  /** The protocol whose rows are stored. */
   readonly protocol: ProtocolId;
-  /** The disk's node, for messages. */
+  /** The node's name, for error messages. */
   readonly node: string;
-  /** Nothing need be there yet; otherwise an empty disk is refused, because one with this id was written before. */
+  /** If false, an empty disk is rejected, because a disk with this id was written before. */
   readonly mayBeEmpty: boolean;
-  /** A planted bug: whatever disk is there is the right one. One that is empty and should not be is given an id of its own. */
+  /** Enables the planted bug that accepts any disk. An unexpectedly empty disk gets a new random id. */
   readonly anyDisk?: boolean;
-  /** A file outside of the folder that knows what was written last, so that an older copy of the disk is found out. */
+  /**
+   * A file outside the data folder that records the last write, to detect a disk that was rolled back to an
+   * older copy.
+   */
   readonly witness?: string;
   readonly failpoints?: Failpoints;
   readonly faults?: DiskFaults;
-  /** Ends the process at once; SIGKILL unless a test looks on. */
+  /** Kills the process immediately. Defaults to SIGKILL, and tests can override it. */
   readonly die?: () => void;
 }
 
 interface SpaceStatements {
   readonly put: SqliteStatement;
-  /** Puts {@link rowsAtOnce} rows. */
+  /** Inserts {@link rowsAtOnce} rows. */
   readonly putMany: SqliteStatement;
   readonly remove: SqliteStatement;
   readonly last: SqliteStatement;
 }
 
 const pageBytes = 4096;
-/** One statement for so many rows takes a quarter less time for each; more of them gain nothing more. */
+/** Inserting this many rows per statement is about 25% faster per row. Larger batches gain nothing more. */
 const rowsAtOnce = 8;
-/** The log starts anew after about this many frames, 8 MB. */
+/** The write-ahead log is checkpointed after about this many frames (8 MB). */
 const checkpointFrames = 2000;
 const format = { format: 'quorum-lab-log', version: 2 };
 
 /**
- * The durable rows of a replica in `log.db`. Every commit is synced before `write` reports it done; a file that cannot be
- * trusted is refused at opening.
+ * Stores a replica's rows durably in `log.db`. Every commit is synced before `write` reports it as done. A
+ * corrupt file is rejected when it is opened.
  */
 export class LogStore implements Disk {
   readonly file: string;
-  /** Every row found at opening, by space and key. */
+  /** All rows found when the store was opened, ordered by space and key. */
   readonly rows: readonly Row[];
   readonly #database: SqliteDatabase;
   readonly #durability: Durability;
@@ -75,8 +78,10 @@ export class LogStore implements Disk {
   #storageId = '';
 
   /**
-   * @throws DamagedDiskError naming file, place and remedy
-   * @throws ForeignDiskError when the disk is empty and may not be, or belongs to another node
+   * Opens and verifies the store.
+   *
+   * @throws DamagedDiskError that names the file, the location and the remedy.
+   * @throws ForeignDiskError if the disk is unexpectedly empty or belongs to another node.
    */
   constructor(options: LogStoreOptions) {
     const { folder, storageId, protocol, node, mayBeEmpty, anyDisk = false } = options;
@@ -119,7 +124,10 @@ export class LogStore implements Disk {
     }
   }
 
-  /** A failed write leaves the store unusable: what is durable is unknown, and the process must end. */
+  /**
+   * Writes a batch in one durable transaction. After a failure, it is unknown what is durable, and the
+   * process must exit.
+   */
   write(batch: readonly Persist[], done: () => void): void {
     if (this.#failpoints.armed) this.#failpoints.pass({ at: 'write-begin', batch });
     let digest: number;
@@ -142,12 +150,12 @@ export class LogStore implements Disk {
     done();
   }
 
-  /** The id that the disk carries. */
+  /** The storage id recorded on the disk. */
   get storageId(): string {
     return this.#storageId;
   }
 
-  /** The entry of the newest snapshot that the log relies on; 0 without one. */
+  /** The index of the latest snapshot, which the log depends on, or 0 if there is none. */
   get snapshotIndex(): LogIndex {
     return this.#facts.snapshotIndex;
   }
@@ -156,7 +164,7 @@ export class LogStore implements Disk {
     return this.#facts.copy();
   }
 
-  /** Moves everything into the main file. */
+  /** Checkpoints the write-ahead log and closes the store. */
   close(): void {
     this.#durability.withdraw();
     this.#durability.release();
@@ -164,7 +172,9 @@ export class LogStore implements Disk {
     this.#durability.close();
   }
 
-  /** Ends it as a crash would, for a process that goes on all the same: nothing more is claimed. */
+  /**
+   * Closes the store as a crash would, without updating the synced mark, for a process that keeps running.
+   */
   abandon(): void {
     this.#durability.release();
     this.#database.close();
@@ -181,7 +191,7 @@ export class LogStore implements Disk {
     for (let at = 0; at < puts.length;) at = this.#putRun(puts, at);
   }
 
-  /** Puts the rows from `from` on that are of one space. @returns where the next ones begin */
+  /** Inserts the consecutive rows of one space that start at `from`. Returns the position of the next row. */
   #putRun(puts: readonly Row[], from: number): number {
     const space = puts[from]?.space ?? '';
     let end = from + 1;
@@ -193,7 +203,7 @@ export class LogStore implements Disk {
     return end;
   }
 
-  /** The columns of each row, one after the other; the last row of a space is remembered. */
+  /** Returns the column values of the rows as a flat list, and updates the last row of each space. */
   #columnsOf(puts: readonly Row[], from: number, end: number): (number | string)[] {
     const columns: (number | string)[] = [];
     for (let at = from; at < end; at++) {
@@ -227,7 +237,7 @@ export class LogStore implements Disk {
     const found = this.#database.prepare('SELECT sql FROM sqlite_schema ORDER BY rowid').pluck().all();
     if (found.length === 0) {
       if (!mayBeEmpty && !anyDisk) throw lostDisk(this.file, node, storageId);
-      // In the order of a later opening: the digest depends on it.
+      // Register the spaces in the same order as when reopening, because the digest depends on it.
       for (const space of spaces) this.#lastRows.replace(space, undefined);
       this.#makeTables(tables, mayBeEmpty ? storageId : randomUUID());
       return [];
@@ -263,7 +273,7 @@ export class LogStore implements Disk {
     this.#durability.committed(this.#lastRows.digest);
   }
 
-  /** @throws when it is not that of this node, unless any will do */
+  /** Reads the disk's storage id. Throws if it is not the expected one, unless `anyDisk` is set. */
   #identity(storageId: string, anyDisk: boolean): string {
     const [row] = loadRows(this.#database, 'disk');
     const found = row?.value as { format?: unknown; version?: unknown; storageId?: unknown } | undefined;
@@ -283,7 +293,10 @@ export class LogStore implements Disk {
   }
 }
 
-/** Its storage id is right and its log a sound prefix; only the witness tells that it is not the last that was written. */
+/**
+ * Creates the error for a rolled-back disk. Its storage id and log are valid, and only the witness shows that
+ * it is out of date.
+ */
 function olderCopy(file: string, node: string): DamagedDiskError {
   const found = `it is sound, but not what ${node} wrote last: it is an older copy, and everything since then is missing`;
   return new DamagedDiskError(file, 'its last rows', found, replaceRemedy);
@@ -293,13 +306,17 @@ function putting(space: string, rows: number): string {
   return `INSERT OR REPLACE INTO ${space} VALUES ${Array<string>(rows).fill('(?, ?, ?)').join(', ')}`;
 }
 
-/** In WAL mode the library's default does not sync each commit, so that is set and verified on every open. */
+/**
+ * Configures and verifies durable commits on every open, because the library's default in WAL mode does not
+ * sync each commit.
+ */
 function demandDurability(database: SqliteDatabase, file: string): void {
   database.pragma(`page_size = ${pageBytes}`);
   const journal: unknown = database.pragma('journal_mode = WAL', { simple: true });
   syncToPlatter(database);
   database.pragma('wal_autocheckpoint = 0');
-  // Leaves no stale copies of rows in free space, where a flipped byte would be no damage but look like it.
+  // Clear deleted rows, so that free space holds no stale copies in which a flipped byte would look like
+  // damage.
   database.pragma('secure_delete = FAST');
   const synchronous: unknown = database.pragma('synchronous', { simple: true });
   if (journal !== 'wal' || synchronous !== 2) {
@@ -309,7 +326,10 @@ function demandDurability(database: SqliteDatabase, file: string): void {
   }
 }
 
-/** Pages, cells and free space add up. Finds flipped bytes outside of rows, which no row checksum covers. */
+/**
+ * Checks the structure of pages, cells and free space. This finds corruption outside of rows, which row
+ * checksums do not cover.
+ */
 function assertSound(database: SqliteDatabase): void {
   const [first] = database.pragma('quick_check(1)') as { quick_check: string }[];
   if (first?.quick_check === 'ok') return;
@@ -320,7 +340,7 @@ function assertSound(database: SqliteDatabase): void {
   );
 }
 
-/** Runs what reads the file, and turns SQLite's own complaints about its content into damage. */
+/** Runs `read` and converts SQLite's corruption errors to a {@link DamagedDiskError} that names the file. */
 function withFileNamed<T>(file: string, read: () => T): T {
   try {
     return read();

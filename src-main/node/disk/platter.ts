@@ -1,33 +1,40 @@
 /**
- * What of a node's disk would be left if the machine lost power. A kill leaves everything that was handed to the system; a power loss
- * leaves what was synced, and of the rest any part. So that this can be tried on a machine that keeps its power, a node notes how much of
- * its write-ahead log has been synced; once it is dead, whoever plays the power loss cuts the log at some byte behind that.
+ * Simulates a power loss on a node's disk. A kill keeps everything that was passed to the operating system. A
+ * power loss keeps only what was synced, plus an arbitrary part of the rest. The node records how much of its
+ * write-ahead log is synced, and after it dies, the lab truncates the log at some later byte.
  *
- * The main file and the snapshots need no cutting: checkpoints and snapshots are synced by themselves, and there are no checkpoints while
- * this is under way. `state.db` is never relied on to be synced, so its write-ahead log may be cut anywhere.
+ * The main file and the snapshots need no truncation: checkpoints and snapshots are always synced, and
+ * checkpoints are disabled during the fault. `state.db` is never assumed to be synced, so its write-ahead log
+ * may be truncated anywhere.
  */
 import { existsSync, readFileSync, renameSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { bytesInForce } from './disk-damage.ts';
 
-/** The part of the node's disk that surely stays. */
+/** The part of a node's disk that is guaranteed to survive a power loss. */
 export interface Platter {
-  /** Bytes of `log.db-wal` that are synced. */
+  /** The number of synced bytes in `log.db-wal`. */
   readonly walBytes: number;
-  /** `log.synced` as it was then, base64. */
+  /** The contents of `log.synced` at that time, in base64. */
   readonly mark: string;
-  /** The witness as it was then, base64, empty where it knows nothing; null without one. */
+  /**
+   * The contents of the witness at that time, in base64. Empty if it has no digest, and null if there is no
+   * witness.
+   */
   readonly witness: string | null;
 }
 
 interface Note extends Platter {
-  /** The power is gone, and the files are to be cut. */
+  /** True if the power loss has happened and the files must be truncated. */
   readonly lost: boolean;
 }
 
-/** What a power loss took. */
+/** The effect of a power loss on the write-ahead log. */
 export interface PowerLoss {
-  /** Length of what `log.db-wal` held before, of its synced part, and as it was cut. */
+  /**
+   * The length of `log.db-wal` before the power loss. `syncedBytes` is its synced length, and `cutAt` its
+   * length after truncation.
+   */
   readonly bytes: number;
   readonly syncedBytes: number;
   readonly cutAt: number;
@@ -39,24 +46,30 @@ export function readPlatter(folder: string): Platter | undefined {
   return readNote(folder);
 }
 
-/** @param lost the power is gone now; else nothing is being synced from now on, whatever the node believes */
+/**
+ * Records the synced state of a disk.
+ *
+ * @param lost True if the power is lost now. False if the disk only stops syncing, without the node's
+ *   knowledge.
+ */
 export function notePlatter(folder: string, platter: Platter, lost: boolean): void {
   const note = join(folder, noteName);
-  // A node that is killed meanwhile leaves the old note or the new one, and never half of one.
+  // Write and rename, so that a kill leaves either the old or the new file intact.
   writeFileSync(`${note}.new`, JSON.stringify({ ...platter, lost } satisfies Note));
   renameSync(`${note}.new`, note);
 }
 
-/** Everything is synced. */
+/** Deletes the recorded state, because everything is now synced. */
 export function forgetPlatter(folder: string): void {
   rmSync(join(folder, noteName), { force: true });
 }
 
 /**
- * Takes from the disk of a node that died of a power loss what was not synced; does nothing to one that died otherwise.
+ * Discards unsynced data from the disk of a node that died in a power loss. Does nothing if the node died in
+ * another way.
  *
- * @param kept the share of the bytes not synced that stays, 0..1
- * @param witness the file of its witness
+ * @param kept The fraction of unsynced bytes that survive, from 0 to 1.
+ * @param witness The path of the node's witness file.
  */
 export function losePower(folder: string, kept: number, witness?: string): PowerLoss | undefined {
   const note = readNote(folder);
@@ -71,7 +84,7 @@ export function losePower(folder: string, kept: number, witness?: string): Power
     writeFileSync(witness, Buffer.from(note.witness, 'base64'));
   const state = join(folder, 'state.db-wal');
   if (existsSync(state)) truncateSync(state, Math.floor(kept * sizeOf(state)));
-  // The index of a write-ahead log lies in shared memory, which does not outlive the machine.
+  // The write-ahead log index is in shared memory, which does not survive a power loss.
   for (const file of ['log.db-shm', 'state.db-shm']) rmSync(join(folder, file), { force: true });
   forgetPlatter(folder);
   return { bytes, syncedBytes, cutAt };

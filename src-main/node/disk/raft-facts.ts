@@ -3,21 +3,21 @@ import type { DurableFacts } from '../host/ports.ts';
 import type { DiskFacts } from './disk-facts.ts';
 
 /**
- * Follows what a disk holds: the end of the log (space `log`), term and vote (space `meta`, key 0), and the newest snapshot with the
- * entry behind which the log begins (space `snapshot`, key 0), which is where it ends while it is empty.
+ * Tracks the durable state of a disk: the end of the log (`log`), the term and vote (`meta/0`), and the
+ * latest snapshot (`snapshot/0`). An empty log ends at the start recorded in the snapshot row.
  */
 export class RaftFacts implements DiskFacts {
   lastIndex: LogIndex = 0;
   term: Term = 0;
   votedFor: NodeId | null = null;
-  /** The entry of the newest snapshot; 0 without one. */
+  /** The index of the latest snapshot, or 0 if there is none. */
   snapshotIndex: LogIndex = 0;
 
   load(rows: readonly Row[]): void {
     for (const row of rows) this.#put(row);
   }
 
-  /** A write has become durable. */
+  /** Updates the facts with a write that has become durable. */
   absorb({ deletes, puts }: Persist): void {
     for (const { space, from, to } of deletes) {
       if (space === 'log' && from <= this.lastIndex && this.lastIndex <= to) this.lastIndex = from - 1;
@@ -47,7 +47,10 @@ export class RaftFacts implements DiskFacts {
   }
 }
 
-/** The entry behind which the log begins, according to the row `snapshot/0`; 0 without one. */
+/**
+ * Returns the index just before the first log entry, according to row `snapshot/0`, or 0 if there is no
+ * snapshot.
+ */
 export function startOfLog(snapshot: unknown): LogIndex {
   const { start } = (snapshot ?? {}) as { start?: { index?: unknown } };
   return typeof start?.index === 'number' ? start.index : 0;

@@ -1,6 +1,6 @@
 /**
- * How replica rows stand in SQLite: a table a space, each row with a checksum, because SQLite's pages have none. Values are
- * JSON, so that any SQLite tool can read a node's log.
+ * The SQLite layout of replica rows: one table per space, with a checksum on each row because SQLite pages
+ * have none. Values are JSON, so any SQLite tool can read a node's log.
  */
 import { crc32 } from 'node:zlib';
 import type { Row } from '../../consensus/replica.ts';
@@ -14,19 +14,20 @@ export function tableOf(space: string): string {
   return `CREATE TABLE ${space} (key INTEGER PRIMARY KEY, value TEXT NOT NULL, checksum INTEGER NOT NULL) STRICT`;
 }
 
-/** The query for the key and checksum of the last row of a space. */
+/** Returns the query for the key and checksum of the last row in a space. */
 export function lastRowOf(space: string): string {
   return `SELECT key, checksum FROM ${space} ORDER BY key DESC LIMIT 1`;
 }
 
-/** CRC32 over space, key and value, so that neither a moved nor an altered row passes. */
+/** Returns a CRC32 of the space, key and value, which detects both moved and altered rows. */
 export function rowChecksum(space: string, key: number, value: string): number {
   return crc32(`${space}/${key}/${value}`);
 }
 
 /**
- * Reads every row of a space, in key order, and verifies each.
- * @throws DamagedDiskError that names the row
+ * Reads and verifies all rows of a space, in key order.
+ *
+ * @throws DamagedDiskError that names the row.
  */
 export function loadRows(database: SqliteDatabase, space: string): Row[] {
   const rows: Row[] = [];
@@ -45,7 +46,11 @@ export function loadRows(database: SqliteDatabase, space: string): Row[] {
   return rows;
 }
 
-/** The log has no holes and begins with `first`. @throws DamagedDiskError that names the first missing row */
+/**
+ * Checks that the rows start at `first` and have no gaps.
+ *
+ * @throws DamagedDiskError that names the first missing row.
+ */
 export function assertContiguous(
   database: SqliteDatabase,
   space: string,

@@ -1,8 +1,13 @@
 /**
- * A snapshot's file: a header of 40 bytes, then the image. All numbers are little-endian.
+ * The snapshot file format: a 40-byte header, followed by the image. All numbers are little-endian.
  *
- * Offset 0: `QLABSNAP`; 8: u32 version; 12: u32 CRC32 of the image; 16: u64 index of the last entry that the image contains; 24: u64
- * bytes of the image; 32: u32 zero; 36: u32 CRC32 of the header up to here.
+ * - 0: `QLABSNAP`
+ * - 8: u32 version
+ * - 12: u32 CRC32 of the image
+ * - 16: u64 index of the last entry in the image
+ * - 24: u64 size of the image in bytes
+ * - 32: u32 zero
+ * - 36: u32 CRC32 of the preceding header bytes
  */
 import { closeSync, fstatSync, fsyncSync, openSync, readSync, renameSync, rmSync, writeSync } from 'node:fs';
 import { crc32 } from 'node:zlib';
@@ -20,9 +25,9 @@ const version = 1;
 export const snapshotHeadBytes = 40;
 
 /**
- * Writes the whole file under another name, syncs it and gives it its own. The folder is the caller's to sync.
+ * Writes the file under a temporary name, syncs it and renames it. The caller must sync the folder.
  *
- * @returns bytes of the image
+ * @returns The size of the image in bytes.
  */
 export function writeSnapshotFile(file: string, index: LogIndex, parts: readonly Uint8Array[]): number {
   const bytes = parts.reduce((sum, part) => sum + part.length, 0);
@@ -43,10 +48,12 @@ export function writeSnapshotFile(file: string, index: LogIndex, parts: readonly
   return bytes;
 }
 
-/** What a file is called until it is whole. */
+/** The suffix of a snapshot file that is still being written. */
 export const unfinishedSuffix = '.unfinished';
 
-/** Reads the image of a file, if the file is whole; else says in one sentence what is wrong and where. */
+/**
+ * Reads and verifies the image in a snapshot file. If the file is corrupt, returns what is wrong and where.
+ */
 export function readSnapshotFile(file: string, index: LogIndex): Buffer | Flaw {
   const fd = openSync(file, 'r');
   try {
@@ -62,7 +69,10 @@ export function readSnapshotFile(file: string, index: LogIndex): Buffer | Flaw {
   }
 }
 
-/** At most `bytesMax` bytes of the image from `offset` on. The image is not checked: that was done when it was opened or written. */
+/**
+ * Reads at most `bytesMax` bytes of the image, starting at `offset`. The checksum is not verified, because
+ * that was done when the file was opened or written.
+ */
 export function readSnapshotSlice(
   file: string,
   index: LogIndex,
@@ -81,7 +91,7 @@ export function readSnapshotSlice(
   }
 }
 
-/** What is wrong with a file. */
+/** The location and description of corruption in a file. */
 export interface Flaw {
   readonly place: string;
   readonly found: string;
@@ -124,7 +134,7 @@ function readHead(fd: number, index: LogIndex): SnapshotHead | Flaw {
   return { index, bytes, checksum: head.readUInt32LE(12) };
 }
 
-/** @returns bytes read: fewer only at the file's end */
+/** Fills the buffer and returns the number of bytes read, which is smaller only at the end of the file. */
 function readFully(fd: number, into: Buffer, position: number): number {
   let at = 0;
   while (at < into.length) {

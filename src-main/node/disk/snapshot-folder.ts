@@ -17,21 +17,22 @@ const snapshotRemedy =
   "The node was stopped, because entries that its log has let go of stand only there. Restore the node's folder from a copy made while it was stopped, or start the node with an empty folder and a new storage id, remove it from the cluster and add it again as a learner.";
 
 /**
- * The images of a node's state: `snapshot-<index>.bin` in its folder. It keeps the newest and the one before, whichever the log relies on, and
- * those that are ahead of the state: they came from a leader and wait to be restored, and a slow link can bring several at once.
+ * Manages a node's snapshot files, named `snapshot-<index>.bin`. It keeps the latest two, the one that the
+ * log depends on, and any that are ahead of the state machine. Those came from a leader and are waiting to be
+ * restored, and a slow link can deliver several at once.
  */
 export class SnapshotFolder {
   readonly #folder: string;
   readonly #reliedOn: () => LogIndex;
   readonly #applied: () => LogIndex;
-  /** Ascending. */
+  /** The indexes of the stored snapshots, in ascending order. */
   readonly #indexes: LogIndex[] = [];
-  /** Snapshots whose whole image was found or made sound by this process. */
+  /** The snapshots that this process has written or fully verified. */
   readonly #sound = new Set<LogIndex>();
 
   /**
-   * @param reliedOn the entry of the snapshot that the log relies on; 0 without one
-   * @param applied the entry up to which the state has come
+   * @param reliedOn Returns the index of the snapshot that the log depends on, or 0 if there is none.
+   * @param applied Returns the state machine's applied index.
    */
   constructor(folder: string, reliedOn: () => LogIndex, applied: () => LogIndex) {
     this.#folder = folder;
@@ -41,13 +42,17 @@ export class SnapshotFolder {
     for (const file of readdirSync(folder)) {
       const index = Number(namePattern.exec(file)?.[1] ?? NaN);
       if (Number.isSafeInteger(index)) this.#indexes.push(index);
-      // A crash came between: nobody was told of it.
+      // A crash interrupted this write, so the snapshot was never reported as saved.
       else if (file.endsWith(unfinishedSuffix)) rmSync(join(folder, file), { force: true });
     }
     this.#indexes.sort((left, right) => left - right);
   }
 
-  /** Durable when it returns. @returns bytes of the image @throws when the disk refuses; the process must end then */
+  /**
+   * Stores a snapshot durably and returns the size of its image in bytes.
+   *
+   * @throws Error if the write fails. The process must then exit.
+   */
   keep(index: LogIndex, parts: readonly Uint8Array[]): number {
     const bytes = this.#write(index, parts);
     if (!this.#indexes.includes(index)) this.#indexes.push(index);
@@ -57,7 +62,11 @@ export class SnapshotFolder {
     return bytes;
   }
 
-  /** @throws DamagedDiskError when it is missing or not what was written */
+  /**
+   * Reads and verifies a snapshot image.
+   *
+   * @throws DamagedDiskError if it is missing or corrupt.
+   */
   read(index: LogIndex): Buffer {
     const file = this.#fileOf(index);
     if (!existsSync(file)) this.#refuse(index, { place: 'byte 0', found: 'the file is missing' });
@@ -68,8 +77,9 @@ export class SnapshotFolder {
   }
 
   /**
-   * A part of the image; undefined if that has given way to newer ones.
-   * @throws DamagedDiskError when it should be there and is not, or is not what was written
+   * Reads part of a snapshot image. Returns undefined if newer snapshots have replaced it.
+   *
+   * @throws DamagedDiskError if it is unexpectedly missing or corrupt.
    */
   slice(
     index: LogIndex,
@@ -77,7 +87,8 @@ export class SnapshotFolder {
     bytesMax: number,
   ): { readonly data: Uint8Array; readonly total: number } | undefined {
     if (!this.#indexes.includes(index) && index !== this.#reliedOn()) return undefined;
-    // The first part vouches for the rest, or a follower would find the damage only at the end, again and again.
+    // Verify the whole image before the first chunk. Otherwise, a follower would find the damage only at the
+    // end of every attempt.
     if (!this.#sound.has(index)) this.read(index);
     const file = this.#fileOf(index);
     if (!existsSync(file)) this.#refuse(index, { place: 'byte 0', found: 'the file is missing' });

@@ -18,7 +18,7 @@ const tables = [
   'CREATE TABLE applied (position INTEGER NOT NULL, checksum INTEGER NOT NULL) STRICT',
 ];
 
-/** What has changed since the file was written last; null: it is gone. */
+/** The changes since the file was last written. Null means deleted. */
 export interface StateChanges {
   readonly applied: LogIndex;
   readonly pairs: Iterable<readonly [key: string, value: string | null]>;
@@ -26,9 +26,10 @@ export interface StateChanges {
 }
 
 /**
- * The replicated state in `state.db`: pairs, client sessions (`body` is the JSON list `[forgotten, numbers, results]`) and the applied
- * index, each row with a checksum. One transaction changes them together. It is not synced (`synchronous=NORMAL`): snapshots and the
- * log are, and whatever a kill or a power loss takes from here comes again from there.
+ * Stores the replicated state in `state.db`: key-value pairs, client sessions (`body` is the JSON list
+ * `[forgotten, numbers, results]`) and the applied index. Each row has a checksum, and one transaction
+ * updates them all. Commits are not synced (`synchronous=NORMAL`), because anything lost in a crash is
+ * rebuilt from the snapshots and the log.
  */
 export class StateFile {
   readonly file: string;
@@ -43,8 +44,8 @@ export class StateFile {
   readonly #setApplied: SqliteStatement;
 
   /**
-   * @param apart a planted bug: the applied index has a transaction of its own, before that of the state
-   * @throws DamagedDiskError when what is found cannot be trusted
+   * @param apart Enables the planted bug that stores the applied index in a separate, earlier transaction.
+   * @throws DamagedDiskError if the file is corrupt.
    */
   constructor(folder: string, apart = false) {
     this.file = join(folder, 'state.db');
@@ -63,7 +64,11 @@ export class StateFile {
     this.#setApplied = this.#database.prepare('UPDATE applied SET position = ?, checksum = ?');
   }
 
-  /** @throws DamagedDiskError that names the row that cannot be trusted */
+  /**
+   * Reads and verifies the whole state.
+   *
+   * @throws DamagedDiskError that names the corrupt row.
+   */
   load(): Image {
     return this.#trusted(() => {
       const [sound] = this.#database.pragma('quick_check(1)') as { quick_check: string }[];
@@ -73,7 +78,11 @@ export class StateFile {
     });
   }
 
-  /** @throws when the disk refuses; memory is then ahead of the disk, and the process must end */
+  /**
+   * Writes changes in one transaction.
+   *
+   * @throws Error if the write fails. Memory is then ahead of the disk, and the process must exit.
+   */
   store(changes: StateChanges, failpoints: Failpoints = unarmed): void {
     if (this.#apart) this.#inTransaction(() => this.#writeApplied(changes.applied));
     this.#inTransaction(() => {
@@ -82,7 +91,7 @@ export class StateFile {
     });
   }
 
-  /** Nothing of what the file held stays. */
+  /** Replaces the entire contents of the file. */
   replace({ applied, pairs, sessions }: Image): void {
     this.#inTransaction(() => {
       this.#database.exec('DELETE FROM pair; DELETE FROM session');
@@ -165,7 +174,7 @@ export class StateFile {
     return row.position;
   }
 
-  /** Turns whatever SQLite says about the file into damage. */
+  /** Runs `read` and converts any error to a {@link DamagedDiskError}. */
   #trusted<T>(read: () => T): T {
     try {
       return read();
@@ -185,7 +194,7 @@ const mismatch = 'its checksum does not match what it holds';
 function prepareFile(database: SqliteDatabase): void {
   database.pragma('journal_mode = WAL');
   database.pragma('synchronous = NORMAL');
-  // Else a power loss on macOS could take the log and leave half of what was moved out of it.
+  // Without this, a power loss on macOS could lose the write-ahead log and leave a checkpoint half written.
   database.pragma('checkpoint_fullfsync = ON');
   database.pragma('wal_autocheckpoint = 2000');
   const found = database

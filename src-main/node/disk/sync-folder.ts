@@ -1,6 +1,9 @@
 import { closeSync, fsyncSync, openSync } from 'node:fs';
 
-/** What was made, renamed or removed in a folder survives a power loss only once the folder is synced. Windows needs and allows no such thing. */
+/**
+ * Syncs a folder, so that files created, renamed or removed in it survive a power loss. Windows neither needs
+ * nor allows this.
+ */
 export function syncFolder(folder: string): void {
   if (process.platform === 'win32') return;
   const fd = openSync(folder, 'r');

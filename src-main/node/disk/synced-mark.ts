@@ -1,13 +1,12 @@
 /**
- * Remembers how much of the write-ahead log has been synced, so that damage to its last commit is told from a torn
- * tail: every frame up to the mark was acknowledged to the replica, so a log that ends before it has lost something.
+ * Records how much of the write-ahead log has been synced, to distinguish a damaged last commit from a torn
+ * tail. Every frame up to the mark was acknowledged to the replica, so a shorter log has lost data.
  *
- * The mark is written after each sync and is itself not synced: after a power loss it may lag (and then claims
- * less), but it never claims what was not synced. Before a checkpoint lets SQLite start the log anew, the claim is
- * withdrawn, and that is synced.
+ * The mark is written after each fsync but is not synced itself. After a power loss it may lag, but it never
+ * claims unsynced frames. It is cleared, with an fsync, before a checkpoint restarts the log.
  *
- * Beside it stands a digest of what was written: where another program has moved the log into the main file and removed it, as SQLite's
- * own tools do, the rows there show whether anything was lost.
+ * The mark also holds a digest of the rows. If another program, such as SQLite's own tools, has checkpointed
+ * and removed the log, the digest shows whether anything was lost.
  */
 import { closeSync, constants, fdatasyncSync, openSync, readSync, writeSync } from 'node:fs';
 import { endianness } from 'node:os';
@@ -16,9 +15,9 @@ import { crc32 } from 'node:zlib';
 export interface SyncedClaim {
   readonly salt1: number;
   readonly salt2: number;
-  /** Frames synced; 0 claims nothing. */
+  /** The number of synced frames. 0 makes no claim. */
   readonly frames: number;
-  /** Digest of the rows after the last of them (see `LastRows`). */
+  /** The digest of the rows as of the last synced frame (see `LastRows`). */
   readonly digest: number;
 }
 
@@ -37,13 +36,13 @@ export class SyncedMark {
   readonly #bytes = Buffer.alloc(markBytes);
   readonly #index = Buffer.alloc(indexHeaderBytes);
 
-  /** Opens or makes the mark; `walIndexFile` is the database's `-shm` file. */
+  /** Opens or creates the mark. `walIndexFile` is the database's `-shm` file. */
   constructor(file: string, walIndexFile: string) {
     this.#mark = openSync(file, constants.O_RDWR | constants.O_CREAT, 0o644);
     this.#walIndexFile = walIndexFile;
   }
 
-  /** What was claimed last; undefined if the mark is missing, torn or damaged, which claims nothing. */
+  /** Returns the last claim, or undefined if the mark is missing, torn or damaged. */
   read(): SyncedClaim | undefined {
     const bytes = Buffer.alloc(markBytes);
     if (readSync(this.#mark, bytes, 0, markBytes, 0) !== markBytes) return undefined;
@@ -57,22 +56,27 @@ export class SyncedMark {
     };
   }
 
-  /** The mark as it stands in its file. */
+  /** The raw contents of the mark file. */
   get bytes(): Buffer {
     const bytes = Buffer.alloc(markBytes);
     return bytes.subarray(0, readSync(this.#mark, bytes, 0, markBytes, 0));
   }
 
-  /** Claims everything that the log holds now, and that it led to rows of this digest. To be called right after a synced commit. @returns frames claimed */
+  /**
+   * Marks all current frames as synced, with the digest of the resulting rows, and returns the frame count.
+   * Call it right after a synced commit.
+   */
   advance(digest: number): number {
     const frames = this.framesNow();
     const index = this.#index;
-    // The salts are stored as they stand in the log's header, that is big-endian; the frame count is native.
+    // The salts are big-endian, as in the log's header, but the frame count is in native byte order.
     this.#write(index.readUInt32BE(indexSalt), index.readUInt32BE(indexSalt + 4), frames, digest);
     return frames;
   }
 
-  /** How many frames the log holds, synced or not. The database must have been read from. */
+  /**
+   * Returns the number of frames in the log, synced or not. The database must have been read at least once.
+   */
   framesNow(): number {
     this.#walIndex ??= openSync(this.#walIndexFile, 'r');
     const index = this.#index;
@@ -80,7 +84,7 @@ export class SyncedMark {
     return nativeLittleEndian ? index.readUInt32LE(indexMaxFrame) : index.readUInt32BE(indexMaxFrame);
   }
 
-  /** Withdraws the claim, durably. */
+  /** Durably clears the claim. */
   withdraw(): void {
     this.#write(0, 0, 0, 0);
     fdatasyncSync(this.#mark);

@@ -4,7 +4,10 @@ export interface WalSum {
   readonly s1: number;
 }
 
-/** Continues `seed` over `length` bytes (a multiple of 8) at `offset`, in the WAL's own byte order. */
+/**
+ * Continues the checksum `seed` over `length` bytes (a multiple of 8) at `offset`, in the WAL's own byte
+ * order.
+ */
 export function walChecksum(
   view: DataView,
   offset: number,

@@ -1,26 +1,29 @@
 import { closeSync, fdatasyncSync, fstatSync, openSync, writeSync } from 'node:fs';
 
-/** Some 60 frames: every so many commits one takes a little longer. */
+/** The file grows by about 60 frames at a time, so only an occasional commit is slower. */
 const stepBytes = 256 * 1024;
 
 /**
- * A write-ahead log that is always longer than what it holds and is overwritten in place, so that most syncs have to write what was written, and not
- * the file's length and blocks too. Zeros are no frames: for SQLite and for `scanWal` the log ends before them.
+ * Preallocates the write-ahead log, so that commits overwrite it in place and most fsyncs do not have to
+ * update file metadata. Both SQLite and `scanWal` treat the zero padding as the end of the log.
  */
 export class WalFile {
   readonly #fd: number;
   #bytes: number;
 
-  /** The database must be open and must have been read from, so that the file exists. */
+  /** The database must be open and must have been read at least once, so that the file exists. */
   constructor(file: string) {
     this.#fd = openSync(file, 'r+');
     this.#bytes = fstatSync(this.#fd).size;
   }
 
-  /** When it returns, every commit is durable. `usedBytes`: what the log held before the last one. @throws when the disk refuses */
+  /**
+   * Makes all commits durable. `usedBytes` is the length of the log before the last commit. Throws if the
+   * fsync fails.
+   */
   sync(usedBytes: number): void {
     if (usedBytes + stepBytes / 4 > this.#bytes) this.#lengthen();
-    // SQLite itself syncs the file's times as well, which is one more write.
+    // SQLite's own fsync would also flush the file's timestamps, which costs an extra write.
     fdatasyncSync(this.#fd);
   }
 
@@ -28,7 +31,7 @@ export class WalFile {
     closeSync(this.#fd);
   }
 
-  /** Behind everything that SQLite wrote, which does not write meanwhile. */
+  /** Appends zeros after everything that SQLite has written. SQLite does not write during this call. */
   #lengthen(): void {
     const { size } = fstatSync(this.#fd);
     this.#bytes = size + writeSync(this.#fd, Buffer.alloc(stepBytes), 0, stepBytes, size);

@@ -1,10 +1,10 @@
 /**
- * Reads a SQLite write-ahead log before SQLite does. SQLite takes the first frame with a bad checksum for the end of
- * the log and silently drops every commit behind it; this scan tells such damage from a torn tail, which a crash in
- * the middle of an unsynced write rightly leaves.
+ * Scans a SQLite write-ahead log before SQLite opens it. SQLite treats the first frame with a bad checksum as
+ * the end of the log and silently drops all later commits. This scan distinguishes such corruption from a
+ * torn tail, which is the normal result of a crash during an unsynced write.
  *
- * The rule: a bad frame with a valid later commit of the same salts behind it is damage, because the next transaction
- * is only written after the one before it was synced. Without one it is a torn tail.
+ * A bad frame is corruption if a valid commit with the same salts follows it, because a transaction is
+ * written only after the previous one was synced. Otherwise, it is a torn tail.
  *
  * Source: the SQLite file format, §4 "The Write-Ahead Log".
  */
@@ -17,15 +17,15 @@ const magic = 0x377f0682;
 const formatVersion = 3007000;
 
 export interface WalDamage {
-  /** 1-based frame number; 0 is the header of the whole log. */
+  /** The 1-based frame number, or 0 for the log's header. */
   readonly frame: number;
-  /** Byte offset of that frame in the file. */
+  /** The byte offset of that frame in the file. */
   readonly offset: number;
   readonly found: string;
 }
 
 export interface WalScan {
-  /** Frames up to and including the last commit that SQLite will accept. */
+  /** The number of frames up to and including the last commit that SQLite will accept. */
   readonly committedFrames: number;
   readonly salt1: number;
   readonly salt2: number;
@@ -42,7 +42,10 @@ interface WalLayout {
   readonly frames: number;
 }
 
-/** Scans the whole `-wal` file. `pageBytes` is the database's page size, needed when the log's own header is bad. */
+/**
+ * Scans a whole `-wal` file. `pageBytes` is the database's page size, which is needed if the log's own header
+ * is corrupt.
+ */
 export function scanWal(wal: Uint8Array, pageBytes: number): WalScan {
   const view = new DataView(wal.buffer, wal.byteOffset, wal.byteLength);
   if (wal.byteLength < walHeaderBytes) {
@@ -114,7 +117,10 @@ function scanFrames(wal: WalLayout): WalScan {
   return { committedFrames, salt1, salt2, tail: 'torn', damage };
 }
 
-/** The log's own header is bad. Frames whose sums chain on to each other behind it show that it once was good. */
+/**
+ * Scans a log with a corrupt header. A later commit with a valid checksum chain proves that the header was
+ * once valid.
+ */
 function scanHeadless(view: DataView, pageBytes: number, wrong: string): WalScan {
   const nothing: WalScan = { committedFrames: 0, salt1: 0, salt2: 0, tail: 'torn' };
   for (const littleEndian of [true, false]) {
@@ -129,7 +135,10 @@ function scanHeadless(view: DataView, pageBytes: number, wrong: string): WalScan
   return nothing;
 }
 
-/** The first frame from `from` on that is a commit of this log and whose sum follows from the frame before it. */
+/**
+ * Returns the first frame at or after `from` that is a commit of this log and whose checksum follows from the
+ * previous frame.
+ */
 function laterCommit(wal: WalLayout, from: number): number | undefined {
   for (let frame = from; frame <= wal.frames; frame++) {
     if (!isCommit(wal, frame) || !hasSalts(wal, frame)) continue;
@@ -151,13 +160,16 @@ function hasSalts(wal: WalLayout, frame: number): boolean {
   return wal.view.getUint32(at + 8) === wal.salt1 && wal.view.getUint32(at + 12) === wal.salt2;
 }
 
-/** The sum stored in a frame's header; frame 0 is the log's header. */
+/** Returns the checksum stored in a frame's header. Frame 0 is the log's header. */
 function storedSum(wal: WalLayout, frame: number): WalSum {
   const at = frame === 0 ? 24 : frameOffset(wal, frame) + 16;
   return { s0: wal.view.getUint32(at), s1: wal.view.getUint32(at + 4) };
 }
 
-/** The sum over the first 8 bytes of a frame's header and its page, continued from the frame before. */
+/**
+ * Computes the checksum of the first 8 bytes of a frame's header and its page, continuing from the previous
+ * frame.
+ */
 function frameSum(wal: WalLayout, frame: number, seed: WalSum): WalSum {
   const at = frameOffset(wal, frame);
   const head = walChecksum(wal.view, at, 8, seed, wal.littleEndian);

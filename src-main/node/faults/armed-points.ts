@@ -7,11 +7,14 @@ import { isAt, type Places } from './death-places.ts';
 interface ArmedPoint {
   readonly id: string;
   readonly point: DeathPoint;
-  /** The process dies when this comes to 0. */
+  /** The process dies when this count reaches 0. */
   left: number;
 }
 
-/** The points at which a process is to die (fault `kill` with a `point`), and how often it may still pass each. */
+/**
+ * The armed crash points of a process (`kill` faults with a `point`), each with the number of passes left
+ * before it triggers.
+ */
 export class ArmedPoints implements Failpoints {
   armed = false;
   readonly #self: NodeId;
@@ -20,14 +23,14 @@ export class ArmedPoints implements Failpoints {
   #points: readonly ArmedPoint[] = [];
   #kept = 0;
 
-  /** @param die ends the process at once; nothing that it has not handed to the system by then leaves it */
+  /** @param die Kills the process immediately. Anything not yet passed to the operating system is lost. */
   constructor(self: NodeId, places: Places, die: () => void = killOwnProcess) {
     this.#self = self;
     this.#places = places;
     this.#die = die;
   }
 
-  /** Replaces the faults before; a point that stays armed goes on counting. */
+  /** Replaces the active faults. Points that remain armed keep their counts. */
   set(faults: readonly ActingFault[]): void {
     this.#points = faults.flatMap(({ id, fault }) => {
       if (fault.type !== 'kill' || fault.point === undefined) return [];
@@ -46,9 +49,9 @@ export class ArmedPoints implements Failpoints {
   }
 }
 
-/** Ends the process as `kill -9` would: nothing is flushed, nobody is told. */
+/** Kills this process like `kill -9`, without flushing or notifying anything. */
 export function killOwnProcess(): never {
   process.kill(process.pid, 'SIGKILL');
-  // A process cannot survive that; should one do so, it must not go on past this point either.
+  // SIGKILL cannot be survived, but execution must not continue even if it somehow is.
   process.abort();
 }

@@ -1,4 +1,4 @@
-/** Which seam of the host's work is which point at which a node can be made to die. */
+/** Maps each named crash point to the hook in the host at which it triggers. */
 import type { ProtocolId } from '../../consensus/protocols.ts';
 import type { LogIndex, NodeId } from '../../consensus/replica.ts';
 import type { DeathPoint } from '../../trace/model/faults/death-points.ts';
@@ -6,10 +6,13 @@ import type { Seam } from '../host/failpoints.ts';
 import { BASIC_PAXOS_PLACES, PAXOS_PLACES } from './paxos-places.ts';
 import { RAFT_PLACES } from './raft-places.ts';
 
-/** What a point may depend on besides the seam. */
+/** Additional state that a crash point may depend on. */
 export interface PointContext {
   readonly self: NodeId;
-  /** The leader's snapshot that was kept last; 0 without one. A mark of it is an installation, any other a compaction. */
+  /**
+   * The index of the last snapshot received from the leader, or 0. Writing the metadata of that snapshot is
+   * an installation, and writing any other is a compaction.
+   */
   readonly kept: LogIndex;
 }
 
@@ -18,7 +21,7 @@ export interface Place {
   readonly is?: (seam: Seam, context: PointContext) => boolean;
 }
 
-/** A point that a protocol lacks is never reached. */
+/** The crash points of one protocol. A point that is not listed never triggers. */
 export type Places = Readonly<Partial<Record<DeathPoint, Place>>>;
 
 export const DEATH_PLACES: Readonly<Record<ProtocolId, Places>> = {
@@ -27,7 +30,7 @@ export const DEATH_PLACES: Readonly<Record<ProtocolId, Places>> = {
   'basic-paxos': BASIC_PAXOS_PLACES,
 };
 
-/** The points that a node of the protocol comes to. */
+/** Returns the crash points that a node of this protocol can reach. */
 export function deathPointsOf(protocol: ProtocolId): readonly DeathPoint[] {
   return Object.keys(DEATH_PLACES[protocol]) as DeathPoint[];
 }

@@ -1,17 +1,17 @@
 import type { Distribution } from '../../trace/model/faults/fault.ts';
 import { quantileAt, spreadMs, standardNormal } from './distribution.ts';
 
-/** Times the spread; see below. */
+/** The sampling interval as a multiple of the distribution's spread. See {@link DelayCourse}. */
 const CHANGE_TIMES = 5;
 
 /**
- * How long a link delays what arrives at a moment. The delay has the distribution asked for and nothing overtakes on a link, which
- * goes together only if it changes gradually, as that of a queue does: were every message's delay drawn by itself, those close
- * behind a slow one would have to wait for it, and of 20 ms ± 5 ms there would be 24.5 ms ± 3.2 ms at a message a millisecond.
+ * A link's delay as a function of time. To follow the requested distribution without reordering messages, the
+ * delay must change gradually, like that of a queue. If each delay were independent, messages would wait
+ * behind slow ones, and 20 ms ± 5 ms would become 24.5 ms ± 3.2 ms at one message per millisecond.
  *
- * So a standard normal variable is drawn for every stretch of five spreads, and between two of them it goes over from one to the
- * other: with weights whose squares add up to 1 it is standard normal at every moment. It falls by more than a second a second, so
- * that one message would overtake another, in 1 of 1,000; that one waits.
+ * The class therefore samples a standard normal variable once every five spreads and interpolates between
+ * samples. The squares of the weights add up to 1, so the result is standard normal at all times. In about 1
+ * case in 1,000, the delay falls so fast that a message would overtake another, and that message waits.
  */
 export class DelayCourse {
   readonly #distribution: Distribution;
@@ -27,7 +27,7 @@ export class DelayCourse {
     this.#stretchMs = CHANGE_TIMES * spreadMs(distribution);
   }
 
-  /** Asked in the order of time. */
+  /** Returns the delay for a message that arrives at `atMs`. Calls must be in time order. */
   delayMs(atMs: number): number {
     if (this.#stretchMs === 0) return quantileAt(this.#distribution, 0);
     const position = atMs / this.#stretchMs;

@@ -1,12 +1,15 @@
-/** Lengths of time drawn from a `Distribution`. */
+/** Samples durations from a `Distribution`. */
 import type { Distribution } from '../../trace/model/faults/fault.ts';
 import { wayBetween } from '../../trace/model/faults/regions.ts';
 
 const PARETO_TIMES_MAX = 100;
-/** 5 % of a standard normal variable lie below it and 5 % above. */
+/** The 95th percentile of the standard normal distribution. */
 const Z_95 = 1.645;
 
-/** The value below which the share Φ(`z`) of the distribution lies, `z` being standard normal. In milliseconds, never negative. */
+/**
+ * Returns the distribution's quantile at Φ(`z`), where `z` is standard normal. The result is in milliseconds
+ * and never negative.
+ */
 export function quantileAt(distribution: Distribution, z: number): number {
   switch (distribution.kind) {
     case 'fixed':
@@ -26,14 +29,17 @@ export function quantileAt(distribution: Distribution, z: number): number {
   }
 }
 
-/** How widely it scatters, as a standard deviation; of a heavy tail, as that of a normal distribution with the same middle. */
+/**
+ * Returns the spread as a standard deviation. For other shapes, such as a heavy tail, it uses a normal
+ * distribution with the same central 90% range.
+ */
 export function spreadMs(distribution: Distribution): number {
   if (distribution.kind === 'fixed') return 0;
   if (distribution.kind === 'normal') return distribution.deviationMs;
   return (quantileAt(distribution, Z_95) - quantileAt(distribution, -Z_95)) / (2 * Z_95);
 }
 
-/** The share of a standard normal distribution below `z`, to 1.5e-7. Source: Abramowitz and Stegun, 26.2.17. */
+/** The standard normal CDF, accurate to 1.5e-7. Source: Abramowitz and Stegun, 26.2.17. */
 export function shareBelow(z: number): number {
   if (z < 0) return 1 - shareBelow(-z);
   const t = 1 / (1 + 0.2316419 * z);
@@ -42,7 +48,7 @@ export function shareBelow(z: number): number {
   return 1 - (Math.exp((-z * z) / 2) / Math.sqrt(2 * Math.PI)) * series;
 }
 
-/** A standard normal variable. Source: Box and Muller, 1958. */
+/** Samples a standard normal variable. Source: Box and Muller, 1958. */
 export function standardNormal(random: () => number): number {
   return Math.sqrt(-2 * Math.log(1 - random())) * Math.cos(2 * Math.PI * random());
 }

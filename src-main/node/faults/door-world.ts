@@ -1,12 +1,18 @@
 import type { EventId, EventPayload, Nanoseconds } from '../../trace/model/events.ts';
 
-/** What doors ask of the world: a node process has real time, the simulation its own. */
+/**
+ * The environment that inbound fault filters (doors) need. A node process provides real time, and the
+ * simulation provides virtual time.
+ */
 export interface DoorWorld {
-  /** Nanoseconds on a clock that never goes back; faults of the node's clock do not reach it. */
+  /** Returns monotonic nanoseconds. Faults on the node's clock do not affect it. */
   nowNs(): Nanoseconds;
-  /** Runs `task` at that time, or soon if it is over; what is due at the same time, in the order in which it was asked for. */
+  /**
+   * Runs `task` at the given time, or as soon as possible if that has passed. Tasks for the same time run in
+   * the order in which they were scheduled.
+   */
   at(atNs: Nanoseconds, task: () => void): void;
-  /** A stream of numbers in [0, 1), the same for the same purpose in every run of the same seed. */
+  /** Returns a random stream of numbers in [0, 1), determined by the run's seed and `purpose`. */
   random(purpose: string): () => number;
   record(payload: EventPayload, cause?: EventId): void;
 }

@@ -7,12 +7,15 @@ import type { ReleaseHow, WhichHeld } from '../node-messages.ts';
 import type { DoorWorld } from './door-world.ts';
 import { LinkDoor, type ActingDoorFault, type Held } from './link-door.ts';
 
-/** The doors behind all inbound links of a node. A message on a link without a fault passes at once. */
+/**
+ * The fault filters (doors) on all inbound links of a node. A message on a link without faults passes
+ * immediately.
+ */
 export class Doors implements Door {
   readonly #to: NodeId;
   readonly #world: DoorWorld;
   readonly #doors = new Map<NodeId, LinkDoor>();
-  /** Where something acts or waits: the doors that messages come by. */
+  /** The filters that have active faults or queued messages. Other links bypass their filter. */
   readonly #closed = new Map<NodeId, LinkDoor>();
 
   constructor(to: NodeId, world: DoorWorld) {
@@ -31,7 +34,7 @@ export class Doors implements Door {
     if (door.idle) this.#closed.delete(from);
   }
 
-  /** Replaces the faults that act; those of other kinds and on other links do not concern the doors. */
+  /** Replaces the active faults. Faults of other kinds or on other links are ignored. */
   set(faults: readonly ActingFault[]): void {
     const byFrom = new Map<NodeId, ActingDoorFault[]>();
     for (const { id, fault } of faults) {
@@ -53,7 +56,7 @@ export class Doors implements Door {
     }
   }
 
-  /** @returns how many held messages were released */
+  /** Releases held messages and returns how many were released. */
   release(which: WhichHeld, how: ReleaseHow, cause?: EventId): number {
     let released = 0;
     for (const held of this.#chosen(which))
@@ -61,7 +64,7 @@ export class Doors implements Door {
     return released;
   }
 
-  /** Since when the message waits that has been held longest; undefined while none is. */
+  /** The arrival time of the oldest held message, or undefined if none is held. */
   get heldSinceNs(): Nanoseconds | undefined {
     return this.#held()[0]?.sinceNs;
   }

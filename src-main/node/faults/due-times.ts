@@ -5,17 +5,20 @@ interface Appointment {
   readonly task: () => void;
 }
 
-/** What is due so soon is done now: Node's timers go by whole milliseconds. */
+/**
+ * Tasks due within this time run immediately, because Node.js timers have a resolution of one millisecond.
+ */
 const SLACK_NS = 500_000;
 
 /**
- * Appointments of a node process. Node's timers know whole milliseconds and fire up to one late; so one timer, set for the
- * earliest appointment a little too early, serves all, and everything due within half a millisecond is done at once: half a
- * millisecond too early at worst, half too late as a rule, and the processor does not spin.
+ * Schedules tasks with sub-millisecond precision and without busy waiting. Node.js timers have a resolution
+ * of one millisecond and can fire up to one millisecond late. This class sets a single timer slightly before
+ * the earliest task and runs everything due within half a millisecond. A task runs at most 0.5 ms early, and
+ * usually at most 0.5 ms late.
  */
 export class DueTimes {
   readonly #nowNs: () => Nanoseconds;
-  /** In the order of time; most come at the end. */
+  /** Sorted by due time. Most new tasks are added at the end. */
   readonly #appointments: Appointment[] = [];
   #timer: NodeJS.Timeout | undefined;
   #timerNs: Nanoseconds = Infinity;
@@ -24,7 +27,7 @@ export class DueTimes {
     this.#nowNs = nowNs;
   }
 
-  /** What is due at the same time is done in the order in which it was asked for. */
+  /** Schedules a task. Tasks for the same time run in the order in which they were scheduled. */
   at(dueNs: Nanoseconds, task: () => void): void {
     const appointment = { dueNs, task };
     const appointments = this.#appointments;
@@ -34,7 +37,7 @@ export class DueTimes {
     if (at === 0) this.#arm();
   }
 
-  /** Nothing happens any more. */
+  /** Cancels all tasks. */
   stop(): void {
     clearTimeout(this.#timer);
     this.#appointments.length = 0;
@@ -51,7 +54,8 @@ export class DueTimes {
 
   #ring(): void {
     this.#timerNs = Infinity;
-    // Not as it moves on: what makes its next appointment within the slack each time would keep the process to itself for good.
+    // Read the time only once. Otherwise, a task that keeps rescheduling itself within the slack would block
+    // the process forever.
     const untilNs = this.#nowNs() + SLACK_NS;
     for (;;) {
       const first = this.#appointments[0];

@@ -5,28 +5,31 @@ interface Strobe {
   readonly id: string;
   readonly byMs: Milliseconds;
   readonly everyMs: Milliseconds;
-  /** In real time. */
+  /** When the strobe started, in real time. */
   readonly sinceMs: Milliseconds;
 }
 
 /**
- * The time that a node's clock shows while faults act on it: `clock-step`, `clock-drift`, `clock-strobe`, `clock-freeze`. When one ends
- * the clock goes on at its right rate from where it stands.
+ * A node's clock reading under the faults `clock-step`, `clock-drift`, `clock-strobe` and `clock-freeze`.
+ * When a fault ends, the clock continues at the normal rate from its current reading.
  */
 export class FaultyTime {
   readonly #read: () => Milliseconds;
   #rate = 1;
-  /** While the rate is 1: what it is ahead of real time by. */
+  /** The clock's offset from real time, used while the rate is 1. */
   #aheadMs: Milliseconds = 0;
-  /** While it is not: what it showed at `#sinceMs` of real time. Both without the strobe. */
+  /**
+   * The clock's reading at real time `#sinceMs`, used while the rate is not 1. Neither value includes the
+   * strobe.
+   */
   #shownMs: Milliseconds = 0;
   #sinceMs: Milliseconds = 0;
   #strobe: Strobe | undefined;
-  /** The faults that act, by their ids. */
+  /** The ids of the active clock faults. */
   #ids = '';
   #steps = new Set<string>();
 
-  /** @param read real time, as far as this clock can know it */
+  /** @param read Returns the real time. */
   constructor(read: () => Milliseconds) {
     this.#read = read;
   }
@@ -36,7 +39,10 @@ export class FaultyTime {
     return this.#steadyMs(realMs) + this.#strobeMs(realMs);
   }
 
-  /** The real time at which it shows `at`, or before that at which it ought to be asked again; Infinity while it stands still. */
+  /**
+   * Returns the real time at which the clock will read `at`, or an earlier time at which to ask again.
+   * Returns Infinity while the clock is frozen.
+   */
   realAt(at: Milliseconds): Milliseconds {
     const realMs = this.#read();
     const strobeMs = this.#strobeMs(realMs);
@@ -49,7 +55,7 @@ export class FaultyTime {
     return Math.min(due, realMs + everyMs - ((realMs - sinceMs) % everyMs));
   }
 
-  /** Replaces the faults that act; those of other kinds do not concern it. @returns whether anything has changed */
+  /** Replaces the active clock faults and ignores other kinds. Returns true if anything changed. */
   set(faults: readonly ActingFault[]): boolean {
     const acting = faults.filter(isOfClock);
     const ids = acting.map(({ id }) => id).join(' ');
@@ -73,7 +79,7 @@ export class FaultyTime {
     return true;
   }
 
-  /** What the steps add that have just begun. */
+  /** Returns the total offset of the clock steps that have just started. */
   #steppedMs(acting: readonly ActingClockFault[]): Milliseconds {
     let steppedMs = 0;
     const steps = new Set<string>();
@@ -90,7 +96,7 @@ export class FaultyTime {
     return this.#rate === 1 ? realMs + this.#aheadMs : this.#shownMs + (realMs - this.#sinceMs) * this.#rate;
   }
 
-  /** Half of the time it is ahead. */
+  /** Returns the strobe's offset, which applies during every other interval. */
   #strobeMs(realMs: Milliseconds): Milliseconds {
     if (this.#strobe === undefined) return 0;
     const { byMs, everyMs, sinceMs } = this.#strobe;

@@ -1,18 +1,18 @@
-/** Ways along which messages pass one behind the other, each later than it came. */
+/** Lanes are FIFO stages on a link. Each delays the messages that pass through it without reordering them. */
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { FaultOf } from '../../trace/model/faults/fault.ts';
 import { DelayCourse } from './delay-course.ts';
 
 export interface Lane {
-  /** Types of messages that take it; undefined: all. */
+  /** The message types that use this lane, or undefined for all types. */
   readonly messages: readonly string[] | undefined;
-  /** When what took it last leaves it. */
+  /** When the most recent message leaves the lane. */
   readonly lastNs: Nanoseconds;
-  /** When a message that comes at `atNs`, in the order of time, leaves it. */
+  /** Returns when a message that enters at `atNs` leaves the lane. Calls must be in time order. */
   leave(atNs: Nanoseconds, bytes: number): Nanoseconds;
 }
 
-/** The link carries so many bytes a second; what is too much waits for what is before it. */
+/** Limits a link's bandwidth in bytes per second. Excess messages queue behind earlier ones. */
 export class RateLane implements Lane {
   readonly messages = undefined;
   readonly #nsPerByte: number;
@@ -52,7 +52,10 @@ export class DelayLane implements Lane {
   }
 }
 
-/** A lane whose fault is over: nobody is slowed any more, and nobody overtakes those who were. */
+/**
+ * A lane whose fault has ended. It adds no delay, but keeps new messages from overtaking those that are still
+ * delayed.
+ */
 export class FadingLane implements Lane {
   readonly messages: readonly string[] | undefined;
   readonly lastNs: Nanoseconds;
