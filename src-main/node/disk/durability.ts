@@ -113,7 +113,7 @@ export class Durability {
   committed(digest: number): number {
     switch (this.#faults.committed()) {
       case 'sync-failed':
-        throw failedWrite(this.#file, 'EIO: the sync failed, and one that succeeds now would prove nothing');
+        throw failedWrite(this.#file, 'EIO: fsync failed, and a successful retry would prove nothing');
       case 'power-lost':
         notePlatter(this.#folder, this.#truth ?? this.#platter(), true);
         this.#die();

@@ -12,7 +12,7 @@ export function isEmptyDisk(databaseFile: string): boolean {
  */
 export function lostDisk(databaseFile: string, node: string, storageId: string): ForeignDiskError {
   return new ForeignDiskError(
-    `${node} was not started: it has forgotten votes and entries that others rely on. Replace the disk: with a new storage id ${node} comes back as a learner. ${databaseFile} is missing or empty, though ${node} has run before on the disk ${storageId}`,
+    `${node} was not started: it has lost votes and entries that other nodes rely on. Replace the disk, so that ${node} rejoins as a learner with a new storage id. ${databaseFile} is missing or empty, although ${node} has run before with disk ${storageId}`,
   );
 }
 

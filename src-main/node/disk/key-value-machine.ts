@@ -112,7 +112,9 @@ export class KeyValueMachine implements Machine {
 
   saveSnapshot(index: LogIndex): number {
     if (index !== this.applied)
-      throw new Error(`a snapshot of entry ${index} is asked for, but the state is that of ${this.applied}`);
+      throw new Error(
+        `a snapshot at entry ${index} was requested, but the state machine is at entry ${this.applied}`,
+      );
     return this.#snapshots.keep(index, [this.#store.image()]);
   }
 
@@ -128,7 +130,8 @@ export class KeyValueMachine implements Machine {
     const trial = new KeyValueStore();
     const flaw = trial.restore(parts);
     if (flaw !== undefined) return flaw;
-    if (trial.applied !== index) return `the image is that of entry ${trial.applied}, not of ${index}`;
+    if (trial.applied !== index)
+      return `the snapshot is at entry ${trial.applied}, but entry ${index} was expected`;
     this.#snapshots.keep(index, parts);
     return undefined;
   }
@@ -154,7 +157,8 @@ export class KeyValueMachine implements Machine {
   #replaceBy(index: LogIndex, image: Uint8Array): void {
     const flaw = this.#store.restore([image]);
     if (flaw !== undefined) this.#snapshots.damaged(index, flaw);
-    if (this.applied !== index) this.#snapshots.damaged(index, `it is that of entry ${this.applied}`);
+    if (this.applied !== index)
+      this.#snapshots.damaged(index, `it contains the state at entry ${this.applied}`);
     this.#forgetStoring();
     this.#forgetChanges();
     const { applied, pairs, sessions } = this.#store;

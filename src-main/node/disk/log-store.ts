@@ -247,7 +247,7 @@ export class LogStore implements Disk {
       throw new DamagedDiskError(
         this.file,
         'its schema',
-        `it holds ${found.length} tables that are not the ones written`,
+        `its ${found.length} tables do not match the expected schema`,
       );
     }
     const rows = spaces.map((space) => ({ space, found: loadRows(this.#database, space) }));
@@ -280,13 +280,13 @@ export class LogStore implements Disk {
     if (found?.format !== format.format) throw new DamagedDiskError(this.file, 'row disk/0', 'it is missing');
     if (found.version !== format.version) {
       throw new ForeignDiskError(
-        `${this.file} is of version ${String(found.version)} and this node reads version ${format.version}. Use the version of Quorum Lab that wrote it`,
+        `${this.file} has format version ${String(found.version)}, but this node reads version ${format.version}. Use the version of Quorum Lab that wrote it`,
       );
     }
     const carried = String(found.storageId);
     if (carried !== storageId && !anyDisk) {
       throw new ForeignDiskError(
-        `${this.file} carries storage id ${carried}, but the configuration knows ${storageId}: it is the disk of another node or run. Give the node its own folder`,
+        `${this.file} has storage id ${carried}, but the configuration expects ${storageId}: the disk belongs to another node or run. Give the node its own folder`,
       );
     }
     return carried;
@@ -298,7 +298,7 @@ export class LogStore implements Disk {
  * it is out of date.
  */
 function olderCopy(file: string, node: string): DamagedDiskError {
-  const found = `it is sound, but not what ${node} wrote last: it is an older copy, and everything since then is missing`;
+  const found = `it is a valid but older copy of what ${node} wrote, so all later writes are missing`;
   return new DamagedDiskError(file, 'its last rows', found, replaceRemedy);
 }
 
@@ -321,7 +321,7 @@ function demandDurability(database: SqliteDatabase, file: string): void {
   const synchronous: unknown = database.pragma('synchronous', { simple: true });
   if (journal !== 'wal' || synchronous !== 2) {
     throw new Error(
-      `${file}: SQLite answered journal_mode ${String(journal)} and synchronous ${String(synchronous)} instead of wal and 2, so commits would not be durable`,
+      `${file}: SQLite reported journal_mode ${String(journal)} and synchronous ${String(synchronous)} instead of wal and 2, so commits would not be durable`,
     );
   }
 }

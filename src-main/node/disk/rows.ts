@@ -10,7 +10,7 @@ import { DamagedDiskError } from './damage.ts';
 const spaceName = /^[a-z]{1,30}$/;
 
 export function tableOf(space: string): string {
-  if (!spaceName.test(space)) throw new RangeError(`"${space}" cannot name a space of rows`);
+  if (!spaceName.test(space)) throw new RangeError(`"${space}" is not a valid name for a row space`);
   return `CREATE TABLE ${space} (key INTEGER PRIMARY KEY, value TEXT NOT NULL, checksum INTEGER NOT NULL) STRICT`;
 }
 
@@ -36,10 +36,10 @@ export function loadRows(database: SqliteDatabase, space: string): Row[] {
     const { key, value, checksum } = found as { key: unknown; value: unknown; checksum: unknown };
     const place = `row ${space}/${String(key)}`;
     if (typeof key !== 'number' || typeof value !== 'string') {
-      throw new DamagedDiskError(database.name, place, 'it is not of the type that was written');
+      throw new DamagedDiskError(database.name, place, 'it has the wrong column types');
     }
     if (rowChecksum(space, key, value) !== checksum) {
-      throw new DamagedDiskError(database.name, place, 'its checksum does not match what it holds');
+      throw new DamagedDiskError(database.name, place, 'its checksum does not match its contents');
     }
     rows.push({ space, key, value: JSON.parse(value) as unknown });
   }
@@ -61,7 +61,7 @@ export function assertContiguous(
     const key = rows[at]?.key;
     if (key === first + at) continue;
     const where = `row ${space}/${first + at}`;
-    const found = `the next row found is ${space}/${String(key)}`;
+    const found = `the next row is ${space}/${String(key)}`;
     throw new DamagedDiskError(database.name, where, `it is missing: ${found}`);
   }
 }

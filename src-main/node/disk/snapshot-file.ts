@@ -62,7 +62,7 @@ export function readSnapshotFile(file: string, index: LogIndex): Buffer | Flaw {
     const image = Buffer.alloc(head.bytes);
     const read = readFully(fd, image, snapshotHeadBytes);
     if (read < head.bytes || crc32(image) !== head.checksum)
-      return { place: `byte ${snapshotHeadBytes} to ${snapshotHeadBytes + head.bytes}`, found: mismatch };
+      return { place: `bytes ${snapshotHeadBytes} to ${snapshotHeadBytes + head.bytes}`, found: mismatch };
     return image;
   } finally {
     closeSync(fd);
@@ -97,7 +97,7 @@ export interface Flaw {
   readonly found: string;
 }
 
-const mismatch = 'its checksum does not match what it holds';
+const mismatch = 'its checksum does not match its contents';
 
 function encodeHead({ index, bytes, checksum }: SnapshotHead): Buffer {
   const head = Buffer.alloc(snapshotHeadBytes);
@@ -115,17 +115,18 @@ function readHead(fd: number, index: LogIndex): SnapshotHead | Flaw {
   const head = Buffer.alloc(snapshotHeadBytes);
   const { size } = fstatSync(fd);
   if (readFully(fd, head, 0) < snapshotHeadBytes)
-    return { place, found: `it is ${size} bytes long, and the header alone has ${snapshotHeadBytes}` };
+    return { place, found: `it is ${size} bytes long, but the header alone needs ${snapshotHeadBytes}` };
   if (!head.subarray(0, 8).equals(magic)) return { place, found: 'it does not begin with QLABSNAP' };
   if (crc32(head.subarray(0, 36)) !== head.readUInt32LE(36)) return { place, found: mismatch };
   if (head.readUInt32LE(8) !== version)
     return {
       place,
-      found: `it is of version ${head.readUInt32LE(8)}, and this node reads version ${version}`,
+      found: `it has format version ${head.readUInt32LE(8)}, but this node reads version ${version}`,
     };
   const held = Number(head.readBigUInt64LE(16));
   const bytes = Number(head.readBigUInt64LE(24));
-  if (held !== index) return { place, found: `it is the snapshot of entry ${held}, not of ${index}` };
+  if (held !== index)
+    return { place, found: `it is the snapshot at entry ${held}, but entry ${index} was expected` };
   if (size !== snapshotHeadBytes + bytes)
     return {
       place: `byte ${size}`,

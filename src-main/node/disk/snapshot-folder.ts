@@ -14,7 +14,7 @@ import { syncFolder } from './sync-folder.ts';
 const namePattern = /^snapshot-(\d+)\.bin$/;
 const imagesKept = 2;
 const snapshotRemedy =
-  "The node was stopped, because entries that its log has let go of stand only there. Restore the node's folder from a copy made while it was stopped, or start the node with an empty folder and a new storage id, remove it from the cluster and add it again as a learner.";
+  "The node was stopped, because this snapshot is its only copy of the compacted entries. Restore the node's folder from a copy made while it was stopped. Alternatively, start the node with an empty folder and a new storage id, remove it from the cluster and add it again as a learner.";
 
 /**
  * Manages a node's snapshot files, named `snapshot-<index>.bin`. It keeps the latest two, the one that the

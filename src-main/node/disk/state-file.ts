@@ -11,7 +11,7 @@ import { DamagedDiskError, failedWrite } from './damage.ts';
 import { rowChecksum } from './rows.ts';
 
 const rebuildRemedy =
-  'Delete state.db and the files beside it that begin with its name: the node rebuilds them from its snapshot and its log when it starts.';
+  'Delete state.db and the other files whose names start with state.db. The node rebuilds them from its snapshot and log when it starts.';
 const tables = [
   'CREATE TABLE pair (key TEXT PRIMARY KEY, value TEXT NOT NULL, checksum INTEGER NOT NULL) STRICT, WITHOUT ROWID',
   'CREATE TABLE session (client TEXT PRIMARY KEY, used_at INTEGER NOT NULL, body TEXT NOT NULL, checksum INTEGER NOT NULL) STRICT, WITHOUT ROWID',
@@ -189,7 +189,7 @@ export class StateFile {
   }
 }
 
-const mismatch = 'its checksum does not match what it holds';
+const mismatch = 'its checksum does not match its contents';
 
 function prepareFile(database: SqliteDatabase): void {
   database.pragma('journal_mode = WAL');
@@ -203,7 +203,7 @@ function prepareFile(database: SqliteDatabase): void {
     .all();
   if (found.length > 0) {
     if (found.length === tables.length && tables.every((table, at) => table === found[at])) return;
-    throw new Error(`it holds ${found.length} tables that are not the ones written`);
+    throw new Error(`its ${found.length} tables do not match the expected schema`);
   }
   database.exec(`
     BEGIN;

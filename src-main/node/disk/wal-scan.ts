@@ -66,7 +66,7 @@ function headerFault(view: DataView, pageBytes: number): string | undefined {
   if (found >>> 1 !== magic >>> 1) return `its magic number is ${hex(found)}`;
   if (view.getUint32(4) !== formatVersion) return `its format version is ${view.getUint32(4)}`;
   if (view.getUint32(8) !== pageBytes)
-    return `its page size is ${view.getUint32(8)} and the database's is ${pageBytes}`;
+    return `its page size is ${view.getUint32(8)}, but the database's is ${pageBytes}`;
   const sum = walChecksum(view, 0, 24, { s0: 0, s1: 0 }, headerIsLittleEndian(view));
   return sum.s0 === view.getUint32(24) && sum.s1 === view.getUint32(28)
     ? undefined
@@ -108,11 +108,11 @@ function scanFrames(wal: WalLayout): WalScan {
       tail: leftover && frame === committedFrames + 1 ? 'clean' : 'torn',
     };
   }
-  const found = hasSalts(wal, frame) ? 'its checksum does not match' : 'it carries foreign salts';
+  const found = hasSalts(wal, frame) ? 'its checksum does not match' : 'its salts do not match the header';
   const damage = {
     frame,
     offset: frameOffset(wal, frame),
-    found: `${found}, yet the commit in frame ${later} behind it is sound, so it is no torn tail`,
+    found: `${found}, but the later commit in frame ${later} is valid, so this is not a torn tail`,
   };
   return { committedFrames, salt1, salt2, tail: 'torn', damage };
 }
@@ -128,7 +128,7 @@ function scanHeadless(view: DataView, pageBytes: number, wrong: string): WalScan
     for (let frame = 1; frame <= wal.frames; frame++) {
       if (!isCommit(wal, frame)) continue;
       if (!sumEquals(frameSum(wal, frame, storedSum(wal, frame - 1)), storedSum(wal, frame))) continue;
-      const found = `${wrong}, yet the commit in frame ${frame} behind it is sound`;
+      const found = `${wrong}, but the commit in frame ${frame} is valid`;
       return { ...nothing, damage: { frame: 0, offset: 0, found } };
     }
   }
