@@ -6,7 +6,10 @@ import { runCommand } from '../commands/registry.ts';
 import { useChecksStore } from '../features/checks/checks-store.ts';
 import { counted } from '../wording/figures.ts';
 
-/** What the checks found, as far as it is known, and the way to it. Nothing while nobody has looked. */
+/**
+ * Summarizes the check results in the status bar and links to the Checks view. Hidden until there is a
+ * result.
+ */
 const checks = useChecksStore();
 const mark = computed(() => {
   if (checks.violations > 0)

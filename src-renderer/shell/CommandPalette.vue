@@ -17,7 +17,10 @@ import { useFoundThings } from '../features/search/found-things.ts';
 import { useRunsStore } from '../stores/runs.ts';
 import { useViewStore } from '../stores/view.ts';
 
-/** Everything that has a name: commands, and what they cannot do now with the reason, runs, scenarios, nodes, findings, settings and Help. */
+/**
+ * The command palette. It searches commands, runs, scenarios, nodes, findings, settings and Help, and
+ * explains why a command is unavailable.
+ */
 const view = useViewStore();
 const help = useHelpStore();
 const runs = useRunsStore();
@@ -29,7 +32,7 @@ watch(
   (open) => {
     if (!open) return;
     query.value = '';
-    // Without them everything else is found still.
+    // If these fail to load, everything else can still be found.
     void help.prepare().catch(() => undefined);
     if (runs.scenarios.length === 0) void runs.loadChoices().catch(() => undefined);
   },

@@ -3,7 +3,10 @@ import { useEventListener } from '@vueuse/core';
 import { ref } from 'vue';
 import { useLibraryStore } from '../features/runs/library-store.ts';
 
-/** A trace dropped anywhere on the window opens; a file of another format is imported, the logs of a cluster's servers as one run, a scenario run, and an experiment, a pack of exercises or a student's results taken in. */
+/**
+ * Opens files that are dropped anywhere on the window: traces, files to import, server logs (together as one
+ * run), scenarios, experiments, exercise packs and students' results.
+ */
 const library = useLibraryStore();
 const over = ref(false);
 let depth = 0;

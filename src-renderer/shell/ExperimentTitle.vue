@@ -4,7 +4,7 @@ import { runCommand } from '../commands/registry.ts';
 import { useExperimentsStore } from '../features/experiments/experiments-store.ts';
 import { useRunStore } from '../stores/run.ts';
 
-/** Which experiment is looked at and how it stands; the run that is open stays open meanwhile. */
+/** Shows the selected experiment and its state in the run bar. Any open run stays open in the background. */
 const experiments = useExperimentsStore();
 const run = useRunStore();
 const summary = computed(() =>

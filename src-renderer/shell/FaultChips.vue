@@ -17,19 +17,20 @@ import { breakages } from '../wording/faults.ts';
 import { counted, span } from '../wording/figures.ts';
 
 /**
- * What is broken at the cursor, with how long still where that is known; in the present each chip mends its own. Many of them, or a narrow
- * window, fold into a menu.
+ * Shows the faults that are active at the cursor as chips, with their remaining time if known. While
+ * following a live run, each chip can heal its fault. The chips collapse into a menu if there is not enough
+ * room.
  */
 const displayed = useDisplayedStore();
 const control = useControlStore();
 const selection = useSelectionStore();
 
 const room = useWindowRoom();
-/** So many chips have room beside the rest of the bar. */
+/** The number of chips that fit in the run bar. */
 const chipsMax = computed(() => [1200, 1500, 1800].filter((px) => room.value >= px).length);
 const list = computed(() => breakages(displayed.nodes, displayed.faults));
 const folded = computed(() => list.value.length > chipsMax.value);
-/** `2 faults: n1 killed, loss 20 % n2 → n3`. */
+/** The label of the collapsed menu, such as `2 faults: n1 killed, loss 20 % n2 → n3`. */
 const names = computed(() => {
   const texts = list.value.map(({ text }) => text).join(', ');
   return list.value.length === 1 ? texts : `${counted(list.value.length, 'fault')}: ${texts}`;
@@ -46,7 +47,7 @@ function look(breakage: Breakage): void {
   if (breakage.fault === null) selection.select('node', breakage.key);
   else selection.select('fault', breakage.fault);
 }
-/** `1.2 s`; empty where it lasts until somebody ends it. */
+/** Formats the remaining time, such as `1.2 s`. Empty if the fault lasts until it is ended manually. */
 function left(breakage: Breakage): string {
   return breakage.untilNs === null ? '' : span(Math.max(0, breakage.untilNs - displayed.atNs));
 }

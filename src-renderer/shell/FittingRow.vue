@@ -2,7 +2,7 @@
 import { useResizeObserver } from '@vueuse/core';
 import { useTemplateRef } from 'vue';
 
-/** As many of its buttons as there is room for, the first ones first; none is cut, and those that are left out take no focus. */
+/** Shows as many of its buttons as fit, in order. No button is clipped, and hidden ones cannot be focused. */
 const row = useTemplateRef<HTMLElement>('row');
 useResizeObserver(row, () => {
   const [start, ...buttons] = row.value?.children ?? [];
@@ -15,7 +15,8 @@ useResizeObserver(row, () => {
 </script>
 
 <template>
-  <!-- What does not fit goes to a second line, which is out of sight; the padding keeps the ring of a focus whole. -->
+  <!-- Buttons that do not fit wrap to a hidden second line. The padding keeps focus rings from being
+       clipped. -->
   <div
     ref="row"
     class="-m-1 flex h-9 min-w-0 shrink-[10000] flex-wrap justify-end gap-x-2 gap-y-3 overflow-hidden p-1"

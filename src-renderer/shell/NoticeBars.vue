@@ -6,7 +6,10 @@ import { useConnectionStore } from '../stores/bridge.ts';
 import { useControlStore } from '../stores/control.ts';
 import { useRunStore } from '../stores/run.ts';
 
-/** Lines between the run bar and the view: the lab out of reach, and what failed. */
+/**
+ * The error bars between the run bar and the view: a lost connection, a run that cannot be opened, or a
+ * failed command.
+ */
 const connection = useConnectionStore();
 const control = useControlStore();
 const run = useRunStore();

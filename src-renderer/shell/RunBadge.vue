@@ -2,7 +2,7 @@
 import { computed } from 'vue';
 import { useRunStore } from '../stores/run.ts';
 
-/** LIVE, REPLAY, CUT OFF, RECORDING: what kind of run this is. */
+/** The badge that shows the status of the run: LIVE, REPLAY, TRUNCATED or RECORDING. */
 const run = useRunStore();
 
 const badge = computed(() => {

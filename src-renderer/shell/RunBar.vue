@@ -19,19 +19,25 @@ import RunBadge from './RunBadge.vue';
 import RunTitle from './RunTitle.vue';
 import VerificationMark from './VerificationMark.vue';
 
-/** What this is, whether it is live, where the cursor stands, what is broken now, and how to mend it. */
+/**
+ * The bar at the top of the window: the run's title and status, the playback controls, the active faults and
+ * the run's actions.
+ */
 const run = useRunStore();
 const control = useControlStore();
 const view = useViewStore();
 
 const appearance = useAppearanceStore();
 const { width } = useElementSize(useTemplateRef('bar'), undefined, { box: 'border-box' });
-/** Of the bar itself, because the rail beside it is wider in a wide window. */
+/** Measure the bar instead of the window, because the navigation rail is wider in a wide window. */
 const widthRem = computed(() => width.value / appearance.tokens.rem);
-/** A live run has more to say and to do; the way back from its past has its room also while one is in the present, so that nothing moves. */
+/**
+ * A live run needs more room for its extra controls. Room for `PastBanner` is always reserved, so that the
+ * layout does not shift.
+ */
 const isCompact = computed(() => width.value > 0 && widthRem.value < (wasLive.value ? 74 : 59.5));
 
-/** The buttons of a live run keep their places once it is stopped: nothing else may come under a pointer that has just pressed one. */
+/** Keep the live buttons in place after the run stops, so that no other button moves under the pointer. */
 const wasLive = ref(false);
 watch(
   () => [run.runId, run.live] as const,
@@ -41,7 +47,7 @@ watch(
   { immediate: true },
 );
 
-/** Also what the bar has no room for. */
+/** Extra menu items, which include the buttons that may not fit in the bar. */
 const MORE = [
   { command: 'run.report', title: 'Report…' },
   { command: 'run.compare', title: 'Compare…' },

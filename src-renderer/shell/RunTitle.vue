@@ -4,7 +4,7 @@ import { useLibraryStore } from '../features/runs/library-store.ts';
 import { useRunStore } from '../stores/run.ts';
 import { useViewStore } from '../stores/view.ts';
 
-/** The run's name; a double click or the rename command turns it into a field. */
+/** The run's title. A double-click or the rename command makes it editable. */
 const run = useRunStore();
 const view = useViewStore();
 const library = useLibraryStore();

@@ -20,7 +20,10 @@ const experiments = useExperimentsStore();
 const ended = useEndingStore();
 const { copy, copied } = useClipboard();
 
-/** Old news is taken away, so that it is not read as the present. */
+/**
+ * How long an announcement stays visible. It is then cleared, so that it is not mistaken for the current
+ * state.
+ */
 const SAID_MS = 12_000;
 const forget = useTimeoutFn(() => announcer.announce(''), SAID_MS, { immediate: false });
 watch(
@@ -29,7 +32,7 @@ watch(
     if (announcer.text) forget.start();
   },
 );
-// The news of one run is none of the next.
+// Clear the announcement when another run is opened.
 watch(
   () => run.runId,
   (_, before) => {
@@ -65,7 +68,7 @@ const ending = computed(() => {
   if (run.info?.status === 'recording') return 'still being recorded elsewhere';
   return run.info ? (run.info.statusReason ?? 'cut off') : '';
 });
-/** In the Experiments view it is about results, whatever run is open. */
+/** The Experiments view shows the status of the results instead of the open run. */
 const ofRun = computed(() => run.runId !== null && view.name !== 'experiments');
 const results = computed(() => {
   if (view.name !== 'experiments') return '';
@@ -97,7 +100,7 @@ const shortId = computed(() => (run.runId ? `${run.runId.slice(0, 4)}…${run.ru
       >{{ announcer.text }}</span
     >
     <template v-if="run.runId && ofRun">
-      <!-- What is said just now needs the room. -->
+      <!-- Hide these while an announcement needs the space. -->
       <template v-if="!announcer.text">
         <VerdictNote v-if="ended.verdict" :verdict="ended.verdict" class="max-w-96" />
         <span class="max-w-96 truncate" :title="ending">{{ ending }}</span>

@@ -3,7 +3,10 @@ import { computed } from 'vue';
 import { useRunStore } from '../stores/run.ts';
 import { verificationWords } from '../wording/verification.ts';
 
-/** How far a trace from elsewhere is verified, and what is wrong with it. It goes once the trace is known to be sound. */
+/**
+ * Shows the verification status of an external trace, including any damage. Hidden once the trace is verified
+ * as sound.
+ */
 const run = useRunStore();
 const words = computed(() => {
   const verification = run.summary?.verification;

@@ -21,7 +21,7 @@ const PLACES: [ViewName, string, string[]][] = [
   ['checks', 'Checks', ['Shift+A']],
 ];
 
-/** Where to look, what to do with the run as a whole, and how the window looks. */
+/** Returns the commands for switching views, managing the open run and changing the appearance. */
 export function windowCommands(): CommandDefinition[] {
   const view = useViewStore();
   const run = useRunStore();

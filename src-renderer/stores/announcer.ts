@@ -2,7 +2,10 @@ import { defineStore } from 'pinia';
 import { ref } from 'vue';
 import { ofTheWindow } from './scope.ts';
 
-/** What a screen reader is told: stepped events, elections, refusals. Also shown where the words belong in sight. */
+/**
+ * The latest announcement, such as a stepped-to event, an election or a rejection. Screen readers read it,
+ * and the status bar shows it.
+ */
 export const useAnnouncer = ofTheWindow(
   defineStore('announcer', () => {
     const text = ref('');

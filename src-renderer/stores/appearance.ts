@@ -6,7 +6,9 @@ import { readTokens, tokensOnPaper } from '../drawing/tokens.ts';
 import { ofTheWindow } from './scope.ts';
 import { useSettingsStore } from './settings.ts';
 
-/** Puts theme, density and motion onto the document, and reads the colours back. */
+/**
+ * Applies the theme, density and motion settings to the document, and exposes the resulting design tokens.
+ */
 export const useAppearanceStore = ofTheWindow(
   defineStore('appearance', () => {
     const settings = useSettingsStore();
@@ -17,7 +19,7 @@ export const useAppearanceStore = ofTheWindow(
     );
     const reducedMotion = computed(() => settings.motion === 'reduced' || prefersMotion.value === 'reduce');
     const ofScreen = shallowRef<Tokens>(readTokens());
-    /** What is drawn just now is drawn for a page of paper. */
+    /** True while charts are being rendered for export in print colours. */
     const isOnPaper = ref(false);
     const tokens = computed<Tokens>(() => (isOnPaper.value ? tokensOnPaper() : ofScreen.value));
 
@@ -33,7 +35,7 @@ export const useAppearanceStore = ofTheWindow(
       { immediate: true, flush: 'sync' },
     );
 
-    /** Has everything drawn in the colours of paper, does something with it, and has it drawn as before. No frame comes in between. */
+    /** Switches to print colours, runs `act`, and switches back. No frame is painted in between. */
     async function onPaper<T>(act: () => T): Promise<T> {
       isOnPaper.value = true;
       try {

@@ -6,9 +6,10 @@ import { useCursorStore } from './cursor.ts';
 import { useRunStore } from './run.ts';
 
 /**
- * The answer to a question about the moment of the cursor, which may move faster than any trace answers: what comes late is shown all the same,
- * and then the newest moment is asked about. One question is under way at a time. `null` parameters ask nothing.
- * @param runningMs live or playing, the trace is asked no more often than this
+ * Runs a query that depends on the cursor, which may move faster than the trace can respond. One query is in
+ * flight at a time. A late result is still shown, and the latest position is then queried. Null parameters
+ * skip the query.
+ * @param runningMs The minimum time between queries in a live run or during playback.
  */
 export function useAskedAtCursor<Q extends QueryName>(
   query: Q,
@@ -39,7 +40,7 @@ export function useAskedAtCursor<Q extends QueryName>(
     try {
       const given = await run.query(query, wanted);
       if (ended || run.runId !== runId) return;
-      // Mostly nothing has changed, and a thousand cells need no second look.
+      // Usually nothing has changed, so avoid re-rendering a thousand cells.
       if (JSON.stringify(given) !== JSON.stringify(answer.value)) answer.value = given;
       error.value = null;
     } catch (cause) {

@@ -5,9 +5,10 @@ import { sentenceOf } from '../wording/figures.ts';
 import { useRunStore } from './run.ts';
 
 /**
- * The answer to a question that follows its parameters: asked again whenever they change, an answer to an older question dropped. One
- * question is under way at a time, and of those that come up meanwhile only the newest is asked. While the next answer is awaited the last one
- * stays, so the layout keeps still. `null` parameters ask nothing; a change of `again` asks the same once more.
+ * Runs a trace query, and runs it again whenever its parameters change. Outdated results are dropped. One
+ * query is in flight at a time, and only the latest pending parameters are queried next. The previous result
+ * stays until the new one arrives, so that the layout does not jump. Null parameters skip the query, and a
+ * change of `again` repeats it.
  */
 export function useAsked<Q extends QueryName>(
   query: Q,
@@ -18,9 +19,12 @@ export function useAsked<Q extends QueryName>(
   const answer: ShallowRef<QueryAnswer<Q> | null> = shallowRef(null);
   const error = ref<string | null>(null);
   const asking = ref(false);
-  /** Counts the questions that came up, whether they were asked or not. */
+  /** Incremented on every change of the parameters, whether or not it leads to a query. */
   let wish = 0;
-  /** What puts them to the run that is open; one run does not wait for another. */
+  /**
+   * Identifies the query loop of the open run. A newly opened run starts its own loop without waiting for the
+   * old one.
+   */
   let asker: symbol | null = null;
 
   async function ask(): Promise<void> {
@@ -44,7 +48,8 @@ export function useAsked<Q extends QueryName>(
     asking.value = false;
   }
 
-  // Compared as text: parameters are small, and a getter makes a new object whenever anything that it read has changed.
+  // Compare the parameters as JSON, because they are small and the getter returns a new object on every
+  // evaluation.
   watch(
     [() => run.runId, () => JSON.stringify(params()), again],
     ([runId], before) => {

@@ -6,18 +6,18 @@ import { ofTheWindow } from './scope.ts';
 
 let bridge: WindowBridge | undefined;
 
-/** Once, before the app is mounted (tests: before each). */
+/** Sets the bridge. Call it once before mounting the app, or before each test. */
 export function provideBridge(given: WindowBridge): void {
   bridge = given;
 }
 
-/** The lab, wherever it runs. */
+/** Returns the bridge to the lab, in the desktop app or in a browser. */
 export function useBridge(): WindowBridge {
   if (!bridge) throw new Error('No bridge was provided before the first use.');
   return bridge;
 }
 
-/** Whether the lab can be reached, and what it can do. */
+/** The state of the connection to the lab, and the lab's capabilities. */
 export const useConnectionStore = ofTheWindow(
   defineStore('connection', () => {
     const lab = useBridge();

@@ -4,7 +4,10 @@ import type { ClusterState, NodeState } from '../../src-main/api/index.ts';
 import { useCursorStore } from './cursor.ts';
 import { useRunStore } from './run.ts';
 
-/** A playing cursor moves with every frame; who looks at the cluster sees no more than this. */
+/**
+ * The minimum time between state queries during playback. The cursor moves every frame, but faster updates
+ * would be unreadable.
+ */
 const PLAYING_MS = 200;
 
 function passed(ms: number): Promise<void> {
@@ -12,8 +15,9 @@ function passed(ms: number): Promise<void> {
 }
 
 /**
- * The cluster's state at the cursor: folded by the recorder at the live edge, asked of the trace anywhere else. One question is under way at
- * a time; when its answer comes, the newest cursor is asked next, so a fast cursor skips moments instead of queueing them.
+ * The cluster state at the cursor. It comes from the live snapshot while following a live run, and from a
+ * trace query otherwise. One query is in flight at a time, and the next one uses the latest cursor position,
+ * so a fast cursor skips positions instead of queueing them.
  */
 export const useClusterState = defineStore('clusterState', () => {
   const run = useRunStore();
@@ -22,7 +26,7 @@ export const useClusterState = defineStore('clusterState', () => {
   const error = ref<string | null>(null);
   const state = computed(() => (cursor.atEdge && run.snapshot ? run.snapshot.state : asked.value));
   const nodes = computed<NodeState[]>(() => state.value?.nodes ?? []);
-  /** The running leader of the highest term, if any. */
+  /** The running leader with the highest term, if any. */
   const leader = computed(() => {
     let best: NodeState | null = null;
     for (const node of nodes.value) {

@@ -8,7 +8,7 @@ import { useBridge, useConnectionStore } from './bridge.ts';
 import { useCursorStore } from './cursor.ts';
 import { useRunStore } from './run.ts';
 
-/** Everything that changes the live run, and why it cannot be changed now. */
+/** Sends commands to the live run, and tracks whether it can accept them. */
 export const useControlStore = defineStore('control', () => {
   const bridge = useBridge();
   const connection = useConnectionStore();
@@ -17,14 +17,17 @@ export const useControlStore = defineStore('control', () => {
   const announcer = useAnnouncer();
   const pending = ref(0);
   const stopping = ref(false);
-  /** The last refusal, until something succeeds or it is dismissed. */
+  /** The last error. It is cleared when a command succeeds or the user dismisses it. */
   const error = ref<string | null>(null);
   watch(
     () => run.runId,
     () => (error.value = null),
   );
 
-  /** true: the cluster obeys; false: there is no run; a sentence: why not now. */
+  /**
+   * True if commands can be sent, false if no run is open, or a string that explains why they cannot be sent
+   * now.
+   */
   const ready = computed<boolean | string>(() => {
     if (!run.runId) return false;
     if (connection.state === 'lost') return 'the connection to the lab is lost.';
@@ -34,12 +37,15 @@ export const useControlStore = defineStore('control', () => {
     return true;
   });
 
-  /** Why the run's protocol has no such command; null where it has. */
+  /** Returns why the run's protocol does not support a command, or null if it does. */
   function lacks(command: Command['kind']): string | null {
     return lackOf(run.protocol, command) ?? null;
   }
 
-  /** Rejects with a sentence, which also stands in `error` unless whoever asks shows it in its own place. */
+  /**
+   * Sends a command. If it fails, rejects and also sets `error`, unless `shownBy` says that the caller shows
+   * the error itself.
+   */
   async function execute(command: Command, shownBy: 'all' | 'asker' = 'all'): Promise<CommandResult> {
     const runId = run.runId;
     if (!runId || ready.value !== true) {
@@ -74,7 +80,7 @@ export const useControlStore = defineStore('control', () => {
     }
   }
 
-  /** Says to all what went wrong where the place that asked is gone. */
+  /** Shows an error in the shared error bar, for callers that have nowhere else to show it. */
   function show(cause: unknown): void {
     error.value = sentenceOf(cause);
   }

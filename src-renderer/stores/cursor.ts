@@ -5,13 +5,16 @@ import { advance } from './playback.ts';
 import type { Direction } from './playback.ts';
 import { useRunStore } from './run.ts';
 
-/** Between two moves of a playing cursor: seldom on a live run, where drawing must leave the cluster alone; else with every frame. */
+/**
+ * The minimum time between cursor moves during playback. It is longer in a live run, so that drawing does not
+ * take CPU time from the cluster.
+ */
 const LIVE_FRAME_MS_MIN = 30;
 const FRAME_MS_MIN = 10;
 
-/** A part of the run that is played at a speed of its own. */
+/** A part of the run that is played at its own speed. */
 export interface Replay {
-  /** Whoever goes out of this stretch has left the replay, which ends where the stretch does. */
+  /** The range of the replay. The replay ends when the cursor leaves this range. */
   readonly sinceNs: Nanoseconds;
   readonly untilNs: Nanoseconds;
   readonly fromNs: Nanoseconds;
@@ -19,8 +22,8 @@ export interface Replay {
 }
 
 /**
- * The moment that every view shows. At the live edge it follows the recording; anywhere else it stands, or plays at `rate` in
- * `direction`. Playing costs frames only while it plays.
+ * The point in time that all views show. It either follows a live run, is paused, or plays at `rate` in
+ * `direction`. Animation frames are requested only during playback.
  */
 export const useCursorStore = defineStore('cursor', () => {
   const run = useRunStore();
@@ -30,14 +33,20 @@ export const useCursorStore = defineStore('cursor', () => {
   const playing = ref(false);
   const direction = ref<Direction>(1);
   const atNs = computed(() => (atEdge.value ? run.endNs : Math.min(chosenNs.value, run.endNs)));
-  /** How far behind the live edge, nanoseconds; 0 at it and in saved traces. */
+  /**
+   * How far the cursor is behind the live position, in nanoseconds. It is 0 while following live and in saved
+   * traces.
+   */
   const behindNs = computed(() => (run.live && !atEdge.value ? run.endNs - atNs.value : 0));
 
-  /** Nobody has chosen the moment since the run was opened, or has ended before their eyes. */
+  /**
+   * True if the user has not moved the cursor since the run was opened, or since it ended while being
+   * followed.
+   */
   let isUnchosen = true;
   let frame = 0;
   let lastMs = 0;
-  /** The replay under way, played or paused, and the speed that comes back after it. */
+  /** The current replay, whether playing or paused, and the speed to restore after it. */
   let replayed: (Replay & { readonly rateBefore: number }) | null = null;
 
   function seek(ns: Nanoseconds): void {
@@ -48,12 +57,12 @@ export const useCursorStore = defineStore('cursor', () => {
     chosenNs.value = run.endNs > 0 ? Math.min(to, run.endNs) : to;
   }
 
-  /** Where the cursor of a saved run stands as long as nobody chooses a moment. */
+  /** Sets the initial cursor position of a saved run, unless the user has already moved the cursor. */
   function suggest(ns: Nanoseconds): void {
     if (isUnchosen && !run.live) chosenNs.value = ns;
   }
 
-  /** Back to the present of a live run (as it happens), or to the end of a saved trace. */
+  /** Follows a live run again at normal speed, or goes to the end of a saved trace. */
   function toEdge(): void {
     pause();
     if (run.live) {
@@ -65,7 +74,7 @@ export const useCursorStore = defineStore('cursor', () => {
     }
   }
 
-  /** At the end of a saved trace, playing begins again at its start. */
+  /** Starts playback. At the end of a saved trace, it restarts from the beginning. */
   function play(towards: Direction = 1): void {
     if (atEdge.value && towards === 1 && rate.value >= 1) return;
     const from = atNs.value;
@@ -84,13 +93,16 @@ export const useCursorStore = defineStore('cursor', () => {
     cancelAnimationFrame(frame);
   }
 
-  /** A live run shown slower than it happens falls behind its edge: the lens lags the recording, never the cluster. */
+  /**
+   * Sets the playback speed. At a slower speed, the view falls behind a live run; the cluster itself is never
+   * slowed.
+   */
   function setRate(next: number): void {
     rate.value = next;
     if (run.live && atEdge.value && next < 1) play(1);
   }
 
-  /** Plays a part of the run, pauses at its end and then has the speed from before again. */
+  /** Plays a part of the run, then pauses and restores the previous speed. */
   function replay(part: Replay): void {
     endReplay();
     pause();
@@ -131,7 +143,8 @@ export const useCursorStore = defineStore('cursor', () => {
       return;
     }
     chosenNs.value = moved.atNs;
-    // A slow lens that has reached the edge waits there for the recording to go on; it is still a lens.
+    // Slow playback that reaches the live position waits there for more data instead of switching to follow
+    // mode.
     if (moved.met === 'end' && run.live && rate.value < 1) return;
     if (moved.met === 'end' && run.live) toEdge();
     else if (moved.met) {
@@ -151,7 +164,7 @@ export const useCursorStore = defineStore('cursor', () => {
   }
 
   watch(() => run.runId, reset);
-  // The run that is open already may be opened again, from Home for instance.
+  // Also reset the speed when the open run is opened again, for example from Home.
   watch(() => run.openings, asItHappened, { flush: 'sync' });
   watch(
     () => run.live,

@@ -5,20 +5,20 @@ import { useClusterState } from './cluster-state.ts';
 import { useCursorStore } from './cursor.ts';
 import { useRunStore } from './run.ts';
 
-/** Between two changes of figures: where they change for ever, live or playing, and where somebody moves the cursor. */
+/** The minimum time between text updates: while live or playing, and while the user moves the cursor. */
 const RUNNING_MS = 200;
 const MOVING_MS = 100;
 
 /**
- * The cluster and the cursor as text shows them. All of it changes at once, a few times a second, because a number that changes more often
- * cannot be read, and every change has the page laid out, painted and composed again, which would disturb what is measured. What is more
- * than a figure (a role, a term, a fault) shows at once.
+ * A throttled copy of the cluster state and the cursor, for display as text. Everything updates together a
+ * few times per second. Faster numbers would be unreadable, and each update costs a layout and a paint, which
+ * could disturb the measurements. Significant changes, such as a new role, term or fault, appear immediately.
  */
 export const useDisplayedStore = defineStore('displayed', () => {
   const cluster = useClusterState();
   const cursor = useCursorStore();
   const run = useRunStore();
-  /** Time goes on where nothing happens, too. */
+  /** In a live run, the displayed time advances even when no events are recorded. */
   const newestNs = computed(() =>
     run.live && cursor.atEdge ? Math.max(cursor.atNs, run.snapshot?.reachedNs ?? 0) : cursor.atNs,
   );
@@ -49,7 +49,7 @@ export const useDisplayedStore = defineStore('displayed', () => {
   return { snapshot, state, atNs, nodes, faults };
 });
 
-/** Whether more than figures differs. */
+/** Returns true if the states differ in more than counters, so that the change must be shown immediately. */
 function isOther(before: ClusterState | null, after: ClusterState | null): boolean {
   if (!before || !after) return before !== after;
   if (before.clients !== after.clients || before.faults.length !== after.faults.length) return true;

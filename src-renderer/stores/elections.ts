@@ -18,7 +18,10 @@ import { elapsed, span } from '../wording/figures.ts';
 import { useAnnouncer } from './announcer.ts';
 import { useRunStore } from './run.ts';
 
-/** `n3 elected, 493 ms without a leader`. For the first election, which replaced nobody: `n3 elected in 190 ms`. */
+/**
+ * Describes an election, such as `n3 elected, 493 ms without a leader`. For the first election, which
+ * replaced no leader, it is `n3 elected in 190 ms`.
+ */
 export function electionSentence(election: ElectionRow, coverage: Coverage = FULL_COVERAGE): string {
   const { leader, previousLeader } = election;
   const isKnown = isDetectionKnown(election, coverage);
@@ -29,7 +32,7 @@ export function electionSentence(election: ElectionRow, coverage: Coverage = FUL
     : `${leader} elected in place of ${previousLeader}`;
 }
 
-/** The banner at time `atNs`. A replay can be at a time before the new leader is elected. */
+/** Returns the election banner at time `atNs`, which in a replay can be before the new leader is elected. */
 export function electionBanner(
   election: ElectionRow,
   atNs: Nanoseconds,
@@ -41,7 +44,10 @@ export function electionBanner(
     : electionSentence(election, coverage);
 }
 
-/** `n3 can commit again after 812 ms`; while it lasts, `Nobody could ${words.toCommit} for 2.1 s`. */
+/**
+ * Describes a leaderless period: `n3 can commit again after 812 ms` or, while it lasts,
+ * `No leader has been able to commit for 2.1 s`.
+ */
 export function stretchSentence(
   { leader, fromNs, toNs }: LeaderlessRow,
   atNs: Nanoseconds,
@@ -56,7 +62,10 @@ export function stretchSentence(
   return `${leader ?? 'A leader'} can ${words.toCommit} again after ${time(elapsed(toNs - fromNs))}`;
 }
 
-/** Says each election of the live run once, when it is recorded. Returns what ends it. */
+/**
+ * Announces each election of the live run once, when it is recorded. Returns a function that stops the
+ * announcements.
+ */
 export function announceElections(): () => void {
   const run = useRunStore();
   const announcer = useAnnouncer();
@@ -69,7 +78,7 @@ export function announceElections(): () => void {
       const newest = snapshot.elections.at(-1);
       const number = newest?.number ?? 0;
       if (saidFor === snapshot.runId && newest && number > saidTo) {
-        // The time without a leader ends with the first commit, which may be still to come.
+        // The leaderless time ends with the first commit, which may not have happened yet.
         const said =
           newest.firstCommitNs === null ? `${newest.leader} elected` : electionSentence(newest, run.coverage);
         announcer.announce(`${said}; it is ${run.words.roleIn('leader', newest.term)}.`);

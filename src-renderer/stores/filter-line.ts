@@ -1,13 +1,16 @@
-/** The timeline's filter as people type it: `node:n3 type:RequestVote term:5 fate:lost some text`. Pure. */
+/**
+ * Parses and completes the Timeline's filter syntax, such as `node:n3 type:RequestVote term:5 fate:lost some
+ * text`.
+ */
 import { EVENT_KINDS, MESSAGE_TYPES, messageGroups, wordsOf } from '../../src-main/api/index.ts';
 import type { EventKind, MessageFate, NodeId, TimelineFilter } from '../../src-main/api/index.ts';
 
 export type ParsedFilter = { filter: TimelineFilter; error: null } | { filter: null; error: string };
 
-/** What a run knows that a filter may name. */
+/** The facts about a run that a filter is validated against. */
 export interface Known {
   nodes: readonly NodeId[];
-  /** Only Raft's types of messages are all known; in traces of anything else each may be asked for. */
+  /** Only Raft's message types are all known. For any other protocol, every type name is accepted. */
   protocol: string;
 }
 
@@ -19,13 +22,13 @@ const TEXT_MAX = 200;
 
 interface Word {
   text: string;
-  /** Where it begins in the line, and the place behind its end. */
+  /** The start offset in the line, and the exclusive end offset. */
   from: number;
   to: number;
   quoted: boolean;
 }
 
-/** Words that name no key are the text to be found, in their order. */
+/** Parses a filter line. Words without a key are joined, in order, into the search text. */
 export function parseFilter(line: string, known: Known): ParsedFilter {
   const words = typedWords(line);
   if (words === null) return refuse('A quotation mark is not closed.');
@@ -49,7 +52,7 @@ function refuse(error: string): ParsedFilter {
   return { filter: null, error };
 }
 
-/** Adds a key's values to the filter; returns why it cannot. */
+/** Adds the values of one key to the filter. Returns an error message, or null on success. */
 function take(filter: TimelineFilter, name: string, values: readonly string[], known: Known): string | null {
   const key = keyNamed(name, known);
   if (key === undefined)
@@ -104,7 +107,10 @@ function takeOne(filter: TimelineFilter, key: Key, value: string, known: Known):
   }
 }
 
-/** Kinds of events are understood by the names that traces give them, too. */
+/**
+ * Resolves a message type or an event kind. An event kind may be given by its name in the trace or by the
+ * protocol's name for it.
+ */
 function typeNamed(value: string, known: Known): string | undefined {
   const wanted = value.toLowerCase();
   return (
@@ -127,7 +133,10 @@ function unknownType(value: string, known: Known): string {
   return `“${value}” is no type of message and no kind of event. ${hint}`;
 }
 
-/** What the protocol has, and every kind of event; all types where the lab does not know the protocol. */
+/**
+ * Returns the protocol's message types and all event kinds. For an unknown protocol, returns all message
+ * types.
+ */
 function typesOf(known: Known): readonly string[] {
   const own = new Set(messageGroups(known.protocol).flatMap(({ types }) => types));
   if (own.size === 0) return ALL_TYPES;
@@ -137,7 +146,7 @@ function typesOf(known: Known): readonly string[] {
   ];
 }
 
-/** `term` is understood for every protocol, and offered under the name that it has there. */
+/** Resolves a filter key. `term` works for every protocol, and so does the protocol's own word for it. */
 function keyNamed(text: string, { protocol }: Known): Key | undefined {
   return text === wordsOf(protocol).term ? 'term' : KEYS.find((key) => key === text);
 }
@@ -150,7 +159,10 @@ function keyNames(known: Known): string[] {
   return KEYS.map((key) => `${nameOf(key, known)}:`);
 }
 
-/** Null where a quotation mark is not closed. A quoted word is text, whatever stands in it. */
+/**
+ * Splits a line into words, or returns null if a quotation mark is not closed. A quoted word is always search
+ * text.
+ */
 function typedWords(line: string): Word[] | null {
   const words: Word[] = [];
   const pattern = /"([^"]*)("?)|[^\s"]+/g;
@@ -168,11 +180,11 @@ function typedWords(line: string): Word[] | null {
 }
 
 export interface Completion {
-  /** What is offered: `type:RequestVote`. */
+  /** The suggestion, such as `type:RequestVote`. */
   text: string;
-  /** What it means, where its name does not say it. */
+  /** A short explanation, or an empty string if none is needed. */
   hint: string;
-  /** The whole line with it put in, and where the caret stands then. */
+  /** The whole line after the suggestion is applied, and the new caret position. */
   line: string;
   caret: number;
 }
@@ -185,7 +197,7 @@ const KEY_HINTS: Record<Key, (known: Known) => string> = {
 };
 const COMPLETIONS_MAX = 8;
 
-/** What may stand where the caret is. */
+/** Returns the suggestions for the word at the caret. */
 export function completionsAt(line: string, caret: number, known: Known): Completion[] {
   const words = typedWords(line) ?? [];
   const word = words.find(({ from, to, quoted }) => !quoted && from <= caret && caret <= to);

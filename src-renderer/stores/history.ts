@@ -4,10 +4,13 @@ import type { ElectionRow, FaultRow, LeaderlessRow } from '../../src-main/api/in
 import { useCursorStore } from './cursor.ts';
 import { useRunStore } from './run.ts';
 
-/** A replay begins this long before the first candidacy, and is about that election already. */
+/**
+ * A replay starts this long before the first candidacy. From then on, that election counts as the current
+ * one.
+ */
 export const LEAD_NS = 3e6;
 
-/** Every election and fault of the open run; asked again when a live run has a new one. */
+/** All elections and faults of the open run, kept up to date while it is live. */
 export const useHistoryStore = defineStore('history', () => {
   const run = useRunStore();
   const cursor = useCursorStore();
@@ -26,8 +29,8 @@ export const useHistoryStore = defineStore('history', () => {
     return [...askedLeaderless.value.filter(({ fromNs }) => fromNs < firstLiveNs), ...live];
   });
   /**
-   * The newest election that was decided, or under way, at the cursor. Where a leader is just lost it is the one that made up for it, as far as
-   * that is known: who looks at the loss wants to know how it went on.
+   * The latest election that had started at the cursor. During a leaderless period, it is the election that
+   * ends the period (if known), because that is what a user looking at the loss wants to see.
    */
   const latest = computed(() => {
     const { atNs } = cursor;
@@ -38,7 +41,10 @@ export const useHistoryStore = defineStore('history', () => {
       next ?? elections.value.findLast(({ firstCandidacyNs }) => firstCandidacyNs - LEAD_NS <= atNs) ?? null
     );
   });
-  /** The stretch without an election, over or not, that began last before the cursor; null where an election came after it. */
+  /**
+   * The latest leaderless period before the cursor if it has no election, whether or not it has ended. Null
+   * if an election came after it.
+   */
   const interruption = computed(() => {
     const last = leaderless.value.findLast(({ fromNs }) => fromNs <= cursor.atNs);
     return last?.election === null && last.fromNs >= (latest.value?.startedNs ?? 0) ? last : null;
@@ -63,7 +69,7 @@ export const useHistoryStore = defineStore('history', () => {
     { immediate: true },
   );
 
-  /** Changes whenever a fault begins or ends. */
+  /** Changes whenever a fault starts or ends. */
   const faultsKey = computed(() =>
     run.snapshot ? run.snapshot.state.faults.map((fault) => fault.id).join() : 'saved',
   );

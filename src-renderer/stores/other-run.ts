@@ -4,19 +4,24 @@ import type { RunId } from '../../src-main/api/index.ts';
 import { useRunStore } from './run.ts';
 import { ofTheWindow } from './scope.ts';
 
-/** What two runs are aligned at, a being that of this window; null where the usual moment is meant. */
+/**
+ * The alignment keys of two compared runs, where `a` is the window's open run. Null selects the default
+ * alignment.
+ */
 export type WantedMoments = Record<'a' | 'b', string | null>;
 
-/** The run that is laid over the one of this window, as far as an address names it. */
+/**
+ * The run that is being compared with the open run, and the other comparison state that appears in the URL.
+ */
 export const useOtherRunStore = ofTheWindow(
   defineStore('other-run', () => {
     const run = useRunStore();
     const runId = ref<RunId | null>(null);
     const wanted = ref<WantedMoments>({ a: null, b: null });
-    /** The first look was chosen; what the user then looks at stays. */
+    /** True once the initial viewport has been set, so that it is not reset while the user navigates. */
     const placed = ref(false);
 
-    /** As an address says; `isPlaced`: it also says where to look. */
+    /** Applies the comparison state from a URL. `isPlaced` is true if the URL also specifies the viewport. */
     function take(other: RunId, moments: WantedMoments, isPlaced: boolean): void {
       runId.value = other;
       wanted.value = moments;
@@ -29,7 +34,7 @@ export const useOtherRunStore = ofTheWindow(
       wanted.value = { a: null, b: null };
     }
 
-    // It stays only as long as the run that it was laid over.
+    // The comparison ends when a different run is opened.
     watch(() => run.runId, forget, { flush: 'sync' });
 
     return { runId, wanted, placed, take, forget };

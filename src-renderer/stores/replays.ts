@@ -1,15 +1,15 @@
-/** Parts of a run that are played slowly. */
+/** Slow-motion replays of parts of a run. */
 import type { BallotRow, ElectionRow, Nanoseconds } from '../../src-main/api/index.ts';
 import { electionEndNs } from '../drawing/spans.ts';
 import type { useCursorStore } from './cursor.ts';
 import { LEAD_NS } from './history.ts';
 
-/** Slow enough to see a campaign of a few milliseconds. */
+/** Slow enough to watch an election that takes a few milliseconds. */
 const RATE = 1 / 200;
-/** A second on the screen: long enough to see that it is over. */
+/** The time played after the end: one second on screen, enough to see that it is over. */
 const TAIL_NS = 5e6;
 
-/** Plays an election through the slow lens, from shortly before its first candidacy until shortly after its end. */
+/** Plays an election in slow motion, from shortly before its first candidacy until shortly after its end. */
 export function replayElection(election: ElectionRow, cursor: ReturnType<typeof useCursorStore>): void {
   const fromNs = Math.max(0, election.firstCandidacyNs - LEAD_NS);
   cursor.replay({
@@ -20,7 +20,7 @@ export function replayElection(election: ElectionRow, cursor: ReturnType<typeof 
   });
 }
 
-/** Where nobody leads: from shortly before a ballot began until shortly after it ended. */
+/** Plays a basic Paxos ballot in slow motion, from shortly before its start until shortly after its end. */
 export function replayBallot(
   { begunNs, endedNs }: BallotRow,
   cursor: ReturnType<typeof useCursorStore>,
@@ -29,11 +29,11 @@ export function replayBallot(
   cursor.replay({ sinceNs: fromNs, fromNs, untilNs: (endedNs ?? begunNs) + TAIL_NS, rate: RATE });
 }
 
-/** So long a stretch takes on the screen; what lasted longer is still shown slower than it happened. */
+/** The target on-screen duration of a replay. A longer range is still played slower than real time. */
 const SHOWN_NS = 30e9;
 const TIMES_SLOWER = { min: 2, max: 200 } as const;
 
-/** Any stretch, at a speed at which one can follow it. */
+/** Plays any time range at a speed that is slow enough to follow. */
 export function replayStretch(
   fromNs: Nanoseconds,
   untilNs: Nanoseconds,

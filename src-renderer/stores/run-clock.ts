@@ -2,7 +2,10 @@ import { computed, type ComputedRef } from 'vue';
 import { RUN_SCALE, wallScale } from '../drawing/ruler.ts';
 import { useRunStore } from './run.ts';
 
-/** Writes a moment as people look for it: in logs of servers by the time of day, else by the time since the start. */
+/**
+ * Returns a timestamp formatter: the time of day for imported server logs, and otherwise the time since the
+ * start of the run.
+ */
 export function useRunClock(): ComputedRef<(atNs: number) => string> {
   const run = useRunStore();
   return computed(() => {

@@ -2,13 +2,13 @@
 import { computed } from 'vue';
 import { TIMEOUT_MS, type TimerFigures } from './timers.ts';
 
-/** The timers of a cluster that is to start. */
+/** The form fields for the timers of a new cluster. */
 const timers = defineModel<TimerFigures>({ required: true });
 const props = defineProps<{
   legend: string;
-  /** Somebody leads, so there are elections. */
+  /** True for leader-based protocols, which have an election timeout. */
   isLed: boolean;
-  /** The id of the text that says what is wrong with them. */
+  /** The id of the element that shows the validation error. */
   problem?: string | undefined;
 }>();
 const fields = computed(() => [

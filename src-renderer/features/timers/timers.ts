@@ -1,8 +1,8 @@
-/** The timers of a cluster as fields hold them, and what is asked for with them. Pure. */
+/** Reads and validates the timer values of a form, and converts them to run options. */
 import type { Timers } from '../../../src-main/api/index.ts';
 
 export interface TimerFigures {
-  /** The shortest election timeout that is drawn; `max` is the longest. */
+  /** The bounds of the random election timeout, in milliseconds. */
   min: number;
   max: number;
   heartbeat: number;
@@ -10,7 +10,7 @@ export interface TimerFigures {
 
 export const TIMEOUT_MS = { min: 10, max: 600_000 } as const;
 
-/** The timers of a run. Where its options leave one out, the Raft paper's value holds. */
+/** Reads the timers from a run's options. A missing value defaults to that of the Raft paper. */
 export function timersOf({ electionTimeoutMs, heartbeatMs }: Partial<Timers>): TimerFigures {
   return {
     min: electionTimeoutMs?.min ?? 150,
@@ -19,7 +19,10 @@ export function timersOf({ electionTimeoutMs, heartbeatMs }: Partial<Timers>): T
   };
 }
 
-/** Why no cluster can run with them; null: it can. @param isLed otherwise nobody sees the election timeout */
+/**
+ * Returns a validation error, or null if the timers are valid.
+ * @param isLed False for basic Paxos, whose form does not show the election timeout.
+ */
 export function timersProblem({ min, max, heartbeat }: TimerFigures, isLed: boolean): string | null {
   const isTimeout = (ms: number): boolean => ms >= TIMEOUT_MS.min && ms <= TIMEOUT_MS.max;
   if (!isTimeout(min) || !isTimeout(max) || max < min)
@@ -30,7 +33,7 @@ export function timersProblem({ min, max, heartbeat }: TimerFigures, isLed: bool
     : `Heartbeats come every 1 to ${min - 1} ms.`;
 }
 
-/** @returns nothing where they are as they were */
+/** Returns the options that set the timers, or an empty object if they are unchanged. */
 export function changedTimers(
   before: TimerFigures,
   { min, max, heartbeat }: TimerFigures,

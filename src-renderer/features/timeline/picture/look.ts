@@ -1,4 +1,4 @@
-/** One look at a trace: everything that a drawing of a view needs, asked together. */
+/** Loads everything that is needed to draw one view of the Timeline. */
 import type {
   BallotCrowd,
   BallotRow,
@@ -36,53 +36,56 @@ import { buildHaze } from './haze.ts';
 import type { LogCourse } from './log-strip.ts';
 import { logCourse } from './log-strip.ts';
 
-/** What of a run does not depend on the view. */
+/** The data of a run that does not depend on the visible range. */
 export interface RunFacts {
   readonly elections: readonly ElectionRow[];
-  /** Stretches in which a leader could not commit, and came back without an election. */
+  /** The periods in which a leader could not commit and then recovered without an election. */
   readonly interruptions: readonly LeaderlessRow[];
   readonly faults: readonly FaultRow[];
   readonly findings: readonly FindingRow[];
-  /** What somebody asked for and did not get. */
+  /** The operator commands that were rejected. */
   readonly refused: readonly EventDetail[];
 }
 
-/** The messages that pass a filter. */
+/** The counts of the messages that match the filter. */
 export interface Passing {
-  /** All messages of the view, with those that do not pass. */
+  /** The number of messages in the view, matching or not. */
   readonly all: number;
-  /** Messages of the view. */
+  /** The number of matching messages in the view. */
   readonly total: number;
-  /** How many of them are arrows; where they are too many, thinned evenly. */
+  /** The number of matching messages that are drawn. If there are too many, they are sampled evenly. */
   readonly drawn: number;
-  /** The stretch that was searched for them, which may take too long for a whole run. */
+  /** The range that was searched. It may be incomplete, because searching a whole run can take too long. */
   readonly searched: Viewport;
 }
 
-/** What is drawn, all of one look at the trace. */
+/** The result of one load: everything that the Timeline draws. */
 export interface TimelineData extends RunFacts {
   readonly loaded: LoadedFor;
   readonly segments: readonly LaneSegment[];
   readonly leases: readonly LeaseStretch[];
-  /** One by one, where they are few enough. */
+  /** The messages that are drawn as individual arrows. */
   readonly messages: readonly MessageRow[];
-  /** How long one of them was usually under way. */
+  /** The median transit time of those messages. */
   readonly flightNs: number;
-  /** The classes that are not among `messages` but in the haze. */
+  /** The message classes that are too dense for arrows and appear in the heat map instead. */
   readonly crowded: readonly MessageClass[];
   readonly haze: Haze | null;
-  /** Null without a filter. */
+  /** Null if no filter is active. */
   readonly passing: Passing | null;
   readonly buckets: readonly OperationBucket[];
-  /** Where clients waited and nothing was acknowledged. */
+  /** The periods in which clients waited and no operation was acknowledged. */
   readonly silences: readonly SilentStretch[];
-  /** One by one; null where they are too many. */
+  /** The individual client operations, or null if there are too many. */
   readonly operations: readonly OperationRow[] | null;
   readonly marks: readonly LaneMark[];
-  /** Where nobody leads, one by one as long as they are few; of more, how many ended how. */
+  /**
+   * The individual ballots of basic Paxos. If there are too many, `crowds` has their counts by outcome
+   * instead.
+   */
   readonly ballots: readonly BallotRow[];
   readonly crowds: readonly BallotCrowd[];
-  /** What those ballots were about. */
+  /** The slots that those ballots competed for. */
   readonly contests: readonly SlotContest[];
   readonly logs: LogCourse;
 }
@@ -95,18 +98,23 @@ export interface Wish {
   readonly nodes: readonly NodeId[];
   readonly edgeNs: number;
   readonly heartbeats: boolean;
-  /** Where somebody leads nobody asks for ballots. */
+  /** True for leader-based protocols, for which ballots are not loaded. */
   readonly isLed: boolean;
-  /** Only messages that pass; then each is drawn by itself, thinned evenly where they are too many. */
+  /**
+   * Limits the messages to those that match. They are then always drawn as arrows, sampled evenly if there
+   * are too many.
+   */
   readonly filter?: TimelineFilter | undefined;
 }
 
-/** Bars of the clients' row and marks are so many columns wide. */
+/** The bucket width, in columns, for the bars of the clients row and for lane markers. */
 const BAR_COLUMNS = 3;
-/** Operations are drawn one by one in views no wider than this, and as long as there are no more of them. */
+/**
+ * Operations are drawn individually only if both the view's width and their number are within these limits.
+ */
 const OPERATIONS_NS_MAX = 1_000_000_000;
 const OPERATIONS_MAX = 500;
-/** Of three viewports: then each still has some pixels. */
+/** The maximum number of individual ballots across three viewports, which leaves a few pixels for each. */
 const BALLOTS_MAX = 900;
 const NO_BALLOTS = { ballots: [], crowds: [] } as const;
 
@@ -127,7 +135,7 @@ export async function askFacts(query: Query): Promise<RunFacts> {
   };
 }
 
-/** Commands of a run by hand are far fewer. */
+/** Far more commands than a manually controlled run has. */
 const COMMANDS_MAX = 2_000;
 
 async function askRefused(query: Query): Promise<EventDetail[]> {
@@ -140,7 +148,10 @@ async function askRefused(query: Query): Promise<EventDetail[]> {
   return events.filter(({ event }) => event.kind === 'operator' && event.refused !== undefined);
 }
 
-/** @throws what the reader says when it cannot answer */
+/**
+ * Loads the data for a view.
+ * @throws The reader's error if a query fails.
+ */
 export async function askTimeline(query: Query, facts: RunFacts, wish: Wish): Promise<TimelineData> {
   const { view, plotPx, nodes, edgeNs } = wish;
   const columnNs = columnFor(view, plotPx);
@@ -180,7 +191,7 @@ export async function askTimeline(query: Query, facts: RunFacts, wish: Wish): Pr
   };
 }
 
-/** The messages that are drawn one by one, and how many others there were. */
+/** The messages to draw as arrows, and the counts of the rest. */
 interface Traffic extends Omit<QueryAnswer<'traffic'>, 'rows'> {
   rows: MessageRow[];
   passing: Passing | null;
@@ -199,7 +210,10 @@ async function askMessages(
   return { rows: inRows(rows), crowded, haze, passing: null };
 }
 
-/** The messages of the view, and for a pan those beside it, if they can be found in good time. */
+/**
+ * Loads the matching messages in the view and, if the search is fast enough, those on either side for
+ * panning.
+ */
 async function askPassing(
   query: Query,
   { view, edgeNs, heartbeats }: Wish,

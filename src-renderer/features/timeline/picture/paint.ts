@@ -1,6 +1,6 @@
 /**
- * The whole drawing as a function of what it shows: the Timeline calls it for its canvas, a report for a picture of a moment, a comparison
- * once a run. Knows no store.
+ * Lays out and paints the Timeline from plain data, without using any store. It serves the Timeline view,
+ * report images and both sides of a comparison.
  */
 import type { LaneSegment } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';
@@ -37,13 +37,13 @@ import type { TimelineData } from './look.ts';
 import type { LaneRect } from './segments.ts';
 import { laneRects } from './segments.ts';
 
-/** A look at a run, placed on the plot: what is drawn, and what the pointer can meet. */
+/** The Timeline's data laid out in pixels, for painting and hit testing. */
 export interface TimelinePicture {
   readonly layout: TimelineLayout;
   readonly view: Viewport;
   readonly axis: TimelineAxis;
   readonly data: TimelineData | null;
-  /** Where open things end: what was loaded, not what has been recorded since. */
+  /** Where unfinished items end: the end of the loaded data, which may lag behind the recording. */
   readonly edgeNs: number;
   readonly ticks: readonly PlacedTick[];
   readonly bars: readonly LaneRect[];
@@ -51,22 +51,22 @@ export interface TimelinePicture {
   readonly marks: readonly PlacedMark[];
   readonly ballots: PlacedBallots;
   readonly faults: readonly StackedFault[];
-  /** What is brought out of all the rest. */
+  /** The followed entry or operation, which is highlighted. */
   readonly followed?: Followed | null;
-  /** Where painting has put the names of elections and faults; known once it is painted. */
+  /** The positions of the election and fault labels. Only known after painting. */
   readonly names?: readonly WrittenName[];
 }
 
-/** Ballots tell the story; the messages by which they fare are there for who looks closer. */
+/** The opacity of message arrows while ballots are shown, since the ballots matter more. */
 const BEHIND_BALLOTS = 0.35;
-/** Further than any recording goes. */
+/** A time beyond the end of any recording. */
 const FAR_NS = 1e16;
 
-/** What one painting put on the canvas. */
+/** The result of one paint. */
 export interface Painted {
-  /** Lanes that have a bar. */
+  /** The number of lanes that have a bar. */
   readonly lanes: number;
-  /** Bars, cells, lines, heads, crosses, marks and labels. */
+  /** The number of shapes and labels drawn. */
   readonly primitives: number;
   readonly names: readonly WrittenName[];
 }
@@ -77,7 +77,7 @@ export interface PictureGiven {
   readonly data: TimelineData | null;
   readonly edgeNs: number;
   readonly scale: TimeScale;
-  /** Set: columns are steps of these clocks, counted from the scale's zero or from `cursorNs`. */
+  /** If set, the axis is in causal order, with steps counted from the scale's zero or from `cursorNs`. */
   readonly clocks: LogicalClocks | null;
   readonly cursorNs: number;
   readonly faults: readonly StackedFault[];
@@ -105,8 +105,8 @@ export function placePicture(given: PictureGiven): TimelinePicture {
 }
 
 /**
- * The lanes as if what was loaded had no ends: in causal order the others may be far ahead of a lane, or behind it, and a lane that did
- * nothing meanwhile is where it was.
+ * Extends the lane segments beyond both ends of the loaded range. In causal order, one lane can be far ahead
+ * of or behind the others, and an idle node keeps its state.
  */
 function unclipped(data: TimelineData | null): LaneSegment[] {
   if (!data) return [];
@@ -118,7 +118,10 @@ function unclipped(data: TimelineData | null): LaneSegment[] {
   }));
 }
 
-/** All but the gutter. `context` counts pixels of the drawing from its top left corner; the ground has been cleared. */
+/**
+ * Paints everything except the gutter. `context` must be cleared and use drawing pixels, with the origin at
+ * the top left.
+ */
 export function paintTimeline(
   context: CanvasRenderingContext2D,
   picture: TimelinePicture,

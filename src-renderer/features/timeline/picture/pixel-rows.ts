@@ -1,6 +1,6 @@
 /**
- * Rows of small cells as one picture: each row is put together here as a single line of pixels, and the canvas stretches it to its height. A
- * thousand cells then cost a few copies instead of a thousand rectangles, each of which a canvas records and paints by itself.
+ * Draws rows of many small cells quickly. Each row is composed as a single line of pixels, which the canvas
+ * scales to the row's height. A thousand cells then cost a few image copies instead of a thousand rectangles.
  */
 import type { Rgb } from '../../../drawing/colour.ts';
 
@@ -9,7 +9,7 @@ export class PixelRows {
   readonly #context = this.#canvas.getContext('2d');
   #image = new ImageData(1, 1);
 
-  /** Begins anew with at least so many empty rows; the width in device pixels. */
+  /** Resets the buffer to at least `rows` empty rows. The width is in device pixels. */
   clear(widthPx: number, rows: number): void {
     const { data, width, height } = this.#image;
     if (width === widthPx && height >= rows) {
@@ -21,7 +21,10 @@ export class PixelRows {
     this.#image = new ImageData(widthPx, rows);
   }
 
-  /** Lays a colour over the pixels of a row from `fromPx` to before `toPx`, as far as there are any. */
+  /**
+   * Blends a colour over the pixels of a row from `fromPx` up to, but not including, `toPx`. The range is
+   * clipped to the row.
+   */
   lay(row: number, fromPx: number, toPx: number, [red, green, blue]: Rgb, alpha: number): void {
     const { data, width } = this.#image;
     const end = 4 * (row * width + Math.min(toPx, width));
@@ -35,12 +38,12 @@ export class PixelRows {
     }
   }
 
-  /** To be called once the rows are complete, before they are drawn. */
+  /** Call this after all rows are filled and before any is drawn. */
   finish(): void {
     this.#context?.putImageData(this.#image, 0, 0);
   }
 
-  /** Draws a row from the left edge on, `ratio` device pixels to one of the drawing. */
+  /** Draws a row starting at the left edge. `ratio` is the number of device pixels per drawing pixel. */
   draw(context: CanvasRenderingContext2D, row: number, ratio: number, topPx: number, heightPx: number): void {
     const { width } = this.#image;
     context.imageSmoothingEnabled = false;
@@ -50,7 +53,10 @@ export class PixelRows {
 
 let shared: PixelRows | undefined;
 
-/** So many empty rows, good until the next call: drawings are painted one after the other, and a canvas costs more to make than to fill. */
+/**
+ * Returns a cleared, shared buffer that is valid until the next call. Sharing is safe because painting is
+ * sequential, and it avoids the cost of creating a canvas.
+ */
 export function emptyRows(widthPx: number, rows: number): PixelRows {
   shared ??= new PixelRows();
   shared.clear(widthPx, rows);

@@ -1,4 +1,6 @@
-/** Lanes: hue is term, form is role and status. */
+/**
+ * Lays out and labels the bars of the node lanes. Colour shows the term, and shape shows the role and status.
+ */
 import { RAFT_WORDS } from '../../../../src-main/api/index.ts';
 import type { LaneSegment, ProtocolWords, Role } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';
@@ -9,12 +11,12 @@ export type LaneForm = Role | 'paused' | 'dead' | 'absent';
 export interface LaneRect {
   readonly segment: LaneSegment;
   readonly form: LaneForm;
-  /** Pixels from the plot's left edge, clipped to it. */
+  /** The position in pixels from the left edge of the plot, clipped to the plot. */
   readonly x: number;
   readonly width: number;
   readonly y: number;
   readonly height: number;
-  /** Whether its true beginning is within the view: only there a death gets its cross. */
+  /** True if the segment starts inside the view. Only then is a crash marked with a cross. */
   readonly startsHere: boolean;
 }
 
@@ -34,7 +36,7 @@ export function formOf(segment: LaneSegment): LaneForm {
   }
 }
 
-/** What is written on a bar: the form's name where it is not the usual one, and the term. */
+/** Returns the label of a bar: its term, preceded by the role or status unless the node is a follower. */
 export function labelOf(segment: LaneSegment, words: ProtocolWords = RAFT_WORDS): string {
   const form = formOf(segment);
   const term = `${words.named(segment.term)}`;
@@ -45,7 +47,7 @@ export function labelOf(segment: LaneSegment, words: ProtocolWords = RAFT_WORDS)
   return `${form === 'paused' ? form : words.roles[form]} · ${term}`;
 }
 
-/** A full sentence about a segment, for the tooltip and the inspector. */
+/** Describes a segment for the tooltip. */
 export function sentenceOf(segment: LaneSegment, words: ProtocolWords = RAFT_WORDS): string {
   const term = `${words.named(segment.term)}`;
   const form = formOf(segment);
@@ -56,7 +58,7 @@ export function sentenceOf(segment: LaneSegment, words: ProtocolWords = RAFT_WOR
   return `${segment.node} ${words.roles[segment.role]} in ${term}`;
 }
 
-/** What a bar of less than a pixel yields to when both fall on the same one; the more telling form stays. */
+/** The priority of each shape when several bars fall on the same pixel. The higher one is drawn. */
 const TELLING: Record<LaneForm, number> = {
   absent: 0,
   follower: 1,
@@ -70,8 +72,9 @@ const TELLING: Record<LaneForm, number> = {
 };
 
 /**
- * The rectangles of the segments that touch the view, lane by lane in order of time. Never narrower than a pixel; of several within one
- * pixel only the most telling is kept, so there are never more than the plot has pixels.
+ * Returns the rectangles of the visible segments, lane by lane in time order. Each is at least one pixel
+ * wide. If several fall on one pixel, only the most important is kept, so there are never more rectangles
+ * than pixels.
  */
 export function laneRects(
   segments: readonly LaneSegment[],
@@ -81,7 +84,7 @@ export function laneRects(
 ): LaneRect[] {
   const rows = new Map(layout.lanes.map((lane) => [lane.node, lane]));
   const rects: LaneRect[] = [];
-  /** The narrow rectangle that each lane had last: where it stands in `rects`. */
+  /** For each lane, the index in `rects` of its latest one-pixel rectangle. */
   const narrow = new Map<string, number>();
   for (const segment of segments) {
     const lane = rows.get(segment.node);
@@ -117,7 +120,7 @@ function rectOf(segment: LaneSegment, lane: LaneRow, left: number, right: number
   };
 }
 
-/** The segment that a node was in at a moment. */
+/** Returns the segment of a lane that contains `atNs`. */
 export function segmentAt(
   segments: readonly LaneSegment[],
   lane: LaneRow,
