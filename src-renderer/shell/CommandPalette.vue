@@ -55,7 +55,7 @@ function choose(id: unknown): void {
         :aria-describedby="undefined"
         data-testid="palette"
       >
-        <DialogTitle class="sr-only">Find anything</DialogTitle>
+        <DialogTitle class="sr-only">Command palette</DialogTitle>
         <ListboxRoot
           ref="listbox"
           :model-value="''"
@@ -66,10 +66,10 @@ function choose(id: unknown): void {
             v-model="query"
             auto-focus
             class="w-full border-b border-line bg-transparent px-4 py-3 text-title outline-none placeholder:text-t3"
-            placeholder="A command, a run, a node, a word of Help…"
-            aria-label="Find anything"
+            placeholder="Search commands, runs, nodes and Help…"
+            aria-label="Command palette"
           />
-          <ListboxContent class="max-h-[55vh] overflow-y-auto p-1" aria-label="Found" tabindex="-1">
+          <ListboxContent class="max-h-[55vh] overflow-y-auto p-1" aria-label="Results" tabindex="-1">
             <ListboxItem
               v-for="row in rows"
               :key="row.id"
@@ -80,7 +80,7 @@ function choose(id: unknown): void {
               <span class="min-w-0">
                 <span class="block truncate">
                   {{ row.title }}
-                  <span v-if="row.notNow !== undefined"> – not now: {{ row.notNow }}</span>
+                  <span v-if="row.notNow !== undefined"> – unavailable: {{ row.notNow }}</span>
                 </span>
                 <span v-if="row.more" class="block truncate text-small text-t3">{{ row.more }}</span>
               </span>
@@ -89,9 +89,7 @@ function choose(id: unknown): void {
                 <kbd v-for="key in row.keys" :key="key" class="key">{{ keyLabel(key) }}</kbd>
               </span>
             </ListboxItem>
-            <ListboxItem v-if="rows.length === 0" value="" class="menu-item text-t2"
-              >Nothing here is called that.</ListboxItem
-            >
+            <ListboxItem v-if="rows.length === 0" value="" class="menu-item text-t2">No results.</ListboxItem>
           </ListboxContent>
         </ListboxRoot>
       </DialogContent>

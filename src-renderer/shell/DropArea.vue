@@ -44,8 +44,7 @@ useEventListener(window, 'drop', (event) => {
     class="pointer-events-none fixed inset-0 z-50 grid place-items-center border-2 border-accent bg-s0/80"
   >
     <p class="text-large">
-      Drop a trace, export, history, scenario, experiment or pack, or the logs of a cluster’s servers, to open
-      it
+      Drop a trace, export, history, scenario, experiment, exercise pack or server logs to open
     </p>
   </div>
 </template>

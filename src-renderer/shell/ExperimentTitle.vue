@@ -28,7 +28,7 @@ const TONES = {
     v-if="run.runId"
     type="button"
     class="button min-w-0"
-    title="Back to the run that is open"
+    title="Back to the open run"
     @click="runCommand('go.timeline')"
   >
     <span class="truncate">{{ run.summary?.title ?? run.info?.title ?? 'Run' }}</span>

@@ -57,7 +57,7 @@ function left(breakage: Breakage): string {
   <ul
     v-if="!folded && list.length > 0"
     class="flex shrink-[100] items-center gap-1.5"
-    aria-label="Broken now"
+    aria-label="Active faults"
   >
     <li v-for="breakage in list" :key="breakage.key" :class="CHIP" :data-chip="breakage.key">
       <button

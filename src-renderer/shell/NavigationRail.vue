@@ -78,7 +78,7 @@ const BUTTON =
     <button
       type="button"
       :class="BUTTON"
-      title="Commands (Ctrl K)"
+      title="Command palette (Ctrl K)"
       aria-label="Commands"
       @click="runCommand('window.palette')"
     >

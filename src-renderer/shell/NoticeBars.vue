@@ -24,15 +24,15 @@ const BAR = 'flex min-h-7 shrink-0 items-center gap-3 border-b border-line px-3 
   <div v-if="connection.state === 'lost'" :class="BAR" class="bg-s2 text-fault" role="alert">
     <strong class="font-semibold">Connection lost.</strong>
     <span class="text-t1">
-      The lab does not answer; what you see is the last it said. The window keeps trying; if it stays so,
-      start the lab again.
+      The lab is not responding, so this view may be out of date. Trying to reconnect. If this persists,
+      restart the lab.
     </span>
   </div>
   <div v-if="run.error" :class="BAR" class="bg-s2 text-fault" role="alert">
     <span class="min-w-0 flex-1"
-      >This run cannot be shown: {{ run.error }}
+      >Cannot open this run: {{ run.error }}
       <span v-if="place.awaited && !canChoose" class="text-t1">
-        Drop its trace file on this window, and the link is followed.</span
+        Drop its trace file on this window to follow the link.</span
       ></span
     >
     <button

@@ -6,12 +6,12 @@ import { useRunStore } from '../stores/run.ts';
 const run = useRunStore();
 
 const badge = computed(() => {
-  if (run.live) return { text: 'LIVE', title: 'Its cluster runs now', tone: 'bg-ok text-on-term' };
+  if (run.live) return { text: 'LIVE', title: 'The cluster is running', tone: 'bg-ok text-on-term' };
   const status = run.info?.status ?? run.summary?.status;
   if (status === 'truncated') {
     return {
-      text: 'CUT OFF',
-      title: run.info?.statusReason ?? 'The recording ended before the run was closed in order',
+      text: 'TRUNCATED',
+      title: run.info?.statusReason ?? 'The recording ended before the run shut down gracefully',
       tone: 'bg-transparent text-fault shadow-[inset_0_0_0_1px_var(--fault)]',
     };
   }

@@ -69,7 +69,7 @@ const MORE = [
         v-if="run.summary"
         :summary="run.summary"
         align="start"
-        label="More for this run"
+        label="More actions for this run"
         :renaming="view.renaming"
         @rename="view.renaming = true"
       >
@@ -97,8 +97,8 @@ const MORE = [
         <button
           type="button"
           class="button button-bare"
-          title="Hand over the run (Ctrl+E)"
-          aria-label="Hand over the run"
+          title="Export the run (Ctrl+E)"
+          aria-label="Export the run"
           aria-keyshortcuts="Control+E"
           @click="runCommand('run.export')"
         >
@@ -129,7 +129,7 @@ const MORE = [
     <button
       type="button"
       class="key shrink-0 cursor-pointer !py-0.5 hover:text-t1 group-data-compact/bar:hidden"
-      aria-label="Find anything: Ctrl K"
+      aria-label="Command palette: Ctrl K"
       aria-keyshortcuts="Control+K"
       @click="runCommand('window.palette')"
     >

@@ -37,7 +37,7 @@ async function save(): Promise<void> {
     v-model="draft"
     type="text"
     class="field w-56 min-w-0"
-    aria-label="Name of the run"
+    aria-label="Run name"
     maxlength="120"
     @keydown.enter="save"
     @keydown.escape.stop="view.renaming = false"
@@ -46,7 +46,7 @@ async function save(): Promise<void> {
   <h1
     v-else
     class="min-w-16 shrink truncate font-semibold"
-    :title="`${title} (F2 renames)`"
+    :title="`${title} (press F2 to rename)`"
     @dblclick="view.renaming = true"
   >
     {{ title }}

@@ -49,14 +49,14 @@ const view = useViewStore();
             <select
               v-model="settings.traceGbMax"
               class="field"
-              title="A run ends in order once its trace is so large"
+              title="A run stops gracefully when its trace reaches this size"
             >
               <option v-for="gb in TRACE_GB_CHOICES" :key="gb" :value="gb">
-                {{ gb === 0 ? 'as the disk allows' : `${gb} GB` }}
+                {{ gb === 0 ? 'limited by disk space' : `${gb} GB` }}
               </option>
             </select>
           </label>
-          <p class="text-small text-t3">Kept on this machine. Keys are changed in Help.</p>
+          <p class="text-small text-t3">Saved on this machine. Change keyboard shortcuts in Help.</p>
         </div>
       </PopoverContent>
     </PopoverPortal>

@@ -52,7 +52,7 @@ const events = computed(() => displayed.snapshot?.events ?? run.info?.events ?? 
 const recording = computed(() => {
   const live = displayed.snapshot;
   if (live) {
-    const backlog = live.backlogBytes > 0 ? `, ${bytes(live.backlogBytes)} to come` : '';
+    const backlog = live.backlogBytes > 0 ? `, ${bytes(live.backlogBytes)} pending` : '';
     return `recording, ${bytes(live.fileBytes)}${backlog}`;
   }
   return run.info ? bytes(run.info.fileBytes) : '';
@@ -61,12 +61,12 @@ const gaps = computed(() => run.info?.gaps ?? 0);
 const ending = computed(() => {
   if (run.live) {
     const late = displayed.snapshot?.timerLatenessMsMax ?? null;
-    return late === null ? '' : `timers late by ${milliseconds(late)} at most`;
+    return late === null ? '' : `timers up to ${milliseconds(late)} late`;
   }
   if (run.info?.status === 'complete')
-    return run.info.forgotten.length > 0 ? 'only windows around findings were kept' : 'complete trace';
-  if (run.info?.status === 'recording') return 'still being recorded elsewhere';
-  return run.info ? (run.info.statusReason ?? 'cut off') : '';
+    return run.info.forgotten.length > 0 ? 'only time ranges around findings were kept' : 'complete trace';
+  if (run.info?.status === 'recording') return 'being recorded by another process';
+  return run.info ? (run.info.statusReason ?? 'truncated') : '';
 });
 /** The Experiments view shows the status of the results instead of the open run. */
 const ofRun = computed(() => run.runId !== null && view.name !== 'experiments');
@@ -108,8 +108,8 @@ const shortId = computed(() => (run.runId ? `${run.runId.slice(0, 4)}…${run.ru
       <button
         type="button"
         class="mono shrink-0 cursor-pointer text-t2 hover:text-t1"
-        title="Copy the run's id"
-        :aria-label="copied ? 'copied' : `Copy the id of run ${shortId}`"
+        title="Copy the run ID"
+        :aria-label="copied ? 'copied' : `Copy the ID of run ${shortId}`"
         @click="copy(run.runId)"
       >
         {{ copied ? 'copied' : `run ${shortId}` }}

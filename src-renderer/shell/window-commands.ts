@@ -34,7 +34,7 @@ export function windowCommands(): CommandDefinition[] {
   const connection = useConnectionStore();
   const reachable = (): boolean | string => {
     if (connection.state === 'lost') return 'the connection to the lab is lost.';
-    return library.busy === null || 'something else is being opened or started.';
+    return library.busy === null || 'another run is being opened or started.';
   };
   const isRunView = (name: ViewName): boolean => (RUN_VIEWS as readonly string[]).includes(name);
 
@@ -49,14 +49,14 @@ export function windowCommands(): CommandDefinition[] {
     })),
     {
       id: 'go.help',
-      title: 'Help, and back',
+      title: 'Toggle Help',
       group: 'Go to',
       keys: ['?', 'F1'],
       run: () => (view.name === 'help' ? view.back() : view.show('help')),
     },
     {
       id: 'window.palette',
-      title: 'Find anything',
+      title: 'Open the command palette',
       group: 'Window',
       keys: ['Ctrl+K'],
       run: () => {
@@ -65,7 +65,7 @@ export function windowCommands(): CommandDefinition[] {
     },
     {
       id: 'window.settings',
-      title: 'Settings',
+      title: 'Open settings',
       group: 'Window',
       keys: ['Ctrl+,'],
       run: () => {
@@ -74,7 +74,7 @@ export function windowCommands(): CommandDefinition[] {
     },
     {
       id: 'window.theme',
-      title: 'Dark or light',
+      title: 'Toggle dark mode',
       group: 'Window',
       keys: [],
       run: () => {
@@ -83,7 +83,7 @@ export function windowCommands(): CommandDefinition[] {
     },
     {
       id: 'window.density',
-      title: 'Projector density, or normal',
+      title: 'Toggle projector density',
       group: 'Window',
       keys: [],
       run: () => {
@@ -92,11 +92,11 @@ export function windowCommands(): CommandDefinition[] {
     },
     {
       id: 'run.start',
-      title: 'Start a cluster: five nodes, slow timers',
+      title: 'Start a cluster with five nodes and slow timers',
       group: 'Run',
       keys: [],
       when: () =>
-        runs.runs.some(({ status }) => status === 'live') ? 'a cluster runs already.' : reachable(),
+        runs.runs.some(({ status }) => status === 'live') ? 'a cluster is already running.' : reachable(),
       run: () => library.start({ nodes: 5, profile: 'workshop' }),
     },
     {
@@ -109,7 +109,7 @@ export function windowCommands(): CommandDefinition[] {
     },
     {
       id: 'run.open',
-      title: 'Open a trace, export or history from a file',
+      title: 'Open a trace, export or history file…',
       group: 'Run',
       keys: ['Ctrl+O'],
       when: () => connection.capabilities?.openDialog.available === true,
@@ -117,7 +117,7 @@ export function windowCommands(): CommandDefinition[] {
     },
     {
       id: 'run.export',
-      title: 'Hand over the run: export its trace, a report, a link',
+      title: 'Export the run as a trace, report or link…',
       group: 'Run',
       keys: ['Ctrl+E'],
       when: () => run.runId !== null,
@@ -129,7 +129,7 @@ export function windowCommands(): CommandDefinition[] {
     },
     {
       id: 'run.by-hand',
-      title: 'Save as scenario: what was done by hand',
+      title: 'Show the command history and save it as a scenario…',
       group: 'Run',
       keys: ['Alt+F'],
       when: () => run.runId !== null,

@@ -13,7 +13,7 @@ export function provideBridge(given: WindowBridge): void {
 
 /** Returns the bridge to the lab, in the desktop app or in a browser. */
 export function useBridge(): WindowBridge {
-  if (!bridge) throw new Error('No bridge was provided before the first use.');
+  if (!bridge) throw new Error('Call provideBridge before using the bridge.');
   return bridge;
 }
 

@@ -31,9 +31,9 @@ export const useControlStore = defineStore('control', () => {
   const ready = computed<boolean | string>(() => {
     if (!run.runId) return false;
     if (connection.state === 'lost') return 'the connection to the lab is lost.';
-    if (!run.live) return 'this is a saved trace; its cluster no longer runs.';
+    if (!run.live) return 'this is a saved trace, so its cluster is no longer running.';
     if (stopping.value) return 'the run is being stopped.';
-    if (!cursor.atEdge) return `you are viewing ${span(cursor.behindNs)} ago; End returns to the present.`;
+    if (!cursor.atEdge) return `you are viewing ${span(cursor.behindNs)} ago. Press End to follow live.`;
     return true;
   });
 
@@ -72,7 +72,7 @@ export const useControlStore = defineStore('control', () => {
     try {
       await bridge.call('stopRun', { runId });
       error.value = null;
-      announcer.announce('The run is stopped and its trace is complete.');
+      announcer.announce('The run has stopped and its trace is complete.');
     } catch (cause) {
       error.value = sentenceOf(cause);
     } finally {

@@ -29,7 +29,7 @@ export function electionSentence(election: ElectionRow, coverage: Coverage = FUL
     return isKnown ? `${leader} elected in ${leaderlessText(election, coverage)}` : `${leader} elected`;
   return isKnown
     ? `${leader} elected, ${electionHeadline(election, coverage)}`
-    : `${leader} elected in place of ${previousLeader}`;
+    : `${leader} elected to replace ${previousLeader}`;
 }
 
 /** Returns the election banner at time `atNs`, which in a replay can be before the new leader is elected. */
@@ -40,7 +40,7 @@ export function electionBanner(
 ): string {
   const { previousLeader, leader, electedNs } = election;
   return previousLeader !== null && atNs < electedNs && certaintyOf('detection', coverage) === 'exact'
-    ? `${previousLeader} is lost and ${leader} will take over, ${electionHeadline(election, coverage)}`
+    ? `${previousLeader} was lost and ${leader} will take over, ${electionHeadline(election, coverage)}`
     : electionSentence(election, coverage);
 }
 
@@ -58,7 +58,7 @@ export function stretchSentence(
   const time = (text: string): string =>
     certainty === 'unknown' ? 'an unknown time' : qualified(text, certainty);
   if (toNs === null || toNs > atNs)
-    return `Nobody could ${words.toCommit} for ${time(span(Math.max(0, atNs - fromNs)))}`;
+    return `No leader has been able to ${words.toCommit} for ${time(span(Math.max(0, atNs - fromNs)))}`;
   return `${leader ?? 'A leader'} can ${words.toCommit} again after ${time(elapsed(toNs - fromNs))}`;
 }
 

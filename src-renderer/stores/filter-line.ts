@@ -31,7 +31,7 @@ interface Word {
 /** Parses a filter line. Words without a key are joined, in order, into the search text. */
 export function parseFilter(line: string, known: Known): ParsedFilter {
   const words = typedWords(line);
-  if (words === null) return refuse('A quotation mark is not closed.');
+  if (words === null) return refuse('Missing closing quotation mark.');
   const filter: TimelineFilter = {};
   const text: string[] = [];
   for (const word of words) {
@@ -44,7 +44,7 @@ export function parseFilter(line: string, known: Known): ParsedFilter {
     if (error !== null) return refuse(error);
   }
   const wanted = text.join(' ').trim();
-  if (wanted.length > TEXT_MAX) return refuse(`A text to be found may be ${TEXT_MAX} characters long.`);
+  if (wanted.length > TEXT_MAX) return refuse(`The search text can be at most ${TEXT_MAX} characters long.`);
   return { filter: wanted === '' ? filter : { ...filter, text: wanted }, error: null };
 }
 
@@ -55,10 +55,9 @@ function refuse(error: string): ParsedFilter {
 /** Adds the values of one key to the filter. Returns an error message, or null on success. */
 function take(filter: TimelineFilter, name: string, values: readonly string[], known: Known): string | null {
   const key = keyNamed(name, known);
-  if (key === undefined)
-    return `“${name}:” is nothing to filter by; there are ${keyNames(known).join(', ')} and plain text.`;
+  if (key === undefined) return `Unknown filter “${name}:”. Use ${keyNames(known).join(', ')} or plain text.`;
   for (const value of values) {
-    if (value === '') return `“${name}:” wants a value: ${EXAMPLES[key](known)}.`;
+    if (value === '') return `“${name}:” needs a value, such as ${EXAMPLES[key](known)}.`;
     const error = takeOne(filter, key, value, known);
     if (error !== null) return error;
   }
@@ -66,7 +65,7 @@ function take(filter: TimelineFilter, name: string, values: readonly string[], k
 }
 
 const EXAMPLES: Record<Key, (known: Known) => string> = {
-  node: () => 'node:n3, or several: node:n1,n3',
+  node: () => 'node:n3 or node:n1,n3',
   type: (known) => `type:${typesOf(known)[0]} or type:${kindName('commit', known)}`,
   term: ({ protocol }) => {
     const { term, numberExamples } = wordsOf(protocol);
@@ -80,8 +79,7 @@ function takeOne(filter: TimelineFilter, key: Key, value: string, known: Known):
   switch (key) {
     case 'node': {
       const node = known.nodes.find((name) => name.toLowerCase() === value.toLowerCase());
-      if (node === undefined)
-        return `There is no node ${value} in this run; it has ${known.nodes.join(', ')}.`;
+      if (node === undefined) return `Unknown node ${value}. This run has ${known.nodes.join(', ')}.`;
       filter.nodes = [...(filter.nodes ?? []), node];
       return null;
     }
@@ -94,13 +92,13 @@ function takeOne(filter: TimelineFilter, key: Key, value: string, known: Known):
     case 'term': {
       const { term, numbers } = wordsOf(known.protocol);
       const terms = numbers(value, TERMS_MAX);
-      if (terms === null) return `“${value}” is no ${term}; write ${EXAMPLES.term(known)}.`;
+      if (terms === null) return `“${value}” is not a valid ${term}. Use ${EXAMPLES.term(known)}.`;
       filter.terms = [...(filter.terms ?? []), ...terms].slice(0, TERMS_MAX);
       return null;
     }
     case 'fate': {
       const fate = FATES.find((name) => name === value.toLowerCase());
-      if (fate === undefined) return `No message ends as “${value}”; they end as ${FATES.join(', ')}.`;
+      if (fate === undefined) return `Unknown fate “${value}”. Use one of ${FATES.join(', ')}.`;
       filter.fates = [...(filter.fates ?? []), fate];
       return null;
     }
@@ -130,7 +128,7 @@ function unknownType(value: string, known: Known): string {
     .filter((type) => type.toLowerCase().includes(value.toLowerCase()))
     .slice(0, 4);
   const hint = near.length > 0 ? `Did you mean ${near.join(', ')}?` : `Try ${EXAMPLES.type(known)}.`;
-  return `“${value}” is no type of message and no kind of event. ${hint}`;
+  return `“${value}” is not a message type or an event kind. ${hint}`;
 }
 
 /**
@@ -190,9 +188,9 @@ export interface Completion {
 }
 
 const KEY_HINTS: Record<Key, (known: Known) => string> = {
-  node: () => 'sender, receiver or recorder',
-  type: () => 'type of message or kind of event',
-  term: ({ protocol }) => `a ${wordsOf(protocol).term}, several, or a range`,
+  node: () => 'sender, receiver or source of the event',
+  type: () => 'message type or event kind',
+  term: ({ protocol }) => `a ${wordsOf(protocol).term}, a list or a range`,
   fate: () => 'how a message ended',
 };
 const COMPLETIONS_MAX = 8;

@@ -32,5 +32,5 @@ export function rateLabel(rate: number): string {
 /** Describes a playback speed: `real time`, `shown 200× slower` or `shown 10× faster`. */
 export function rateWords(rate: number): string {
   if (rate > 1) return `shown ${Math.round(rate).toLocaleString('en')}× faster`;
-  return rate === 1 ? 'as it happened' : `shown ${Math.round(1 / rate).toLocaleString('en')}× slower`;
+  return rate === 1 ? 'real time' : `shown ${Math.round(1 / rate).toLocaleString('en')}× slower`;
 }

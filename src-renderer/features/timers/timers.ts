@@ -26,11 +26,11 @@ export function timersOf({ electionTimeoutMs, heartbeatMs }: Partial<Timers>): T
 export function timersProblem({ min, max, heartbeat }: TimerFigures, isLed: boolean): string | null {
   const isTimeout = (ms: number): boolean => ms >= TIMEOUT_MS.min && ms <= TIMEOUT_MS.max;
   if (!isTimeout(min) || !isTimeout(max) || max < min)
-    return `An election timeout is from ${TIMEOUT_MS.min} to ${TIMEOUT_MS.max} ms, the shorter one first.`;
+    return `The election timeout must be between ${TIMEOUT_MS.min} and ${TIMEOUT_MS.max} ms, with the lower bound first.`;
   if (heartbeat >= 1 && heartbeat < min) return null;
   return isLed
-    ? 'A heartbeat comes more often than followers time out.'
-    : `Heartbeats come every 1 to ${min - 1} ms.`;
+    ? 'The heartbeat interval must be at least 1 ms and shorter than the election timeout.'
+    : `The heartbeat interval must be between 1 and ${min - 1} ms.`;
 }
 
 /** Returns the options that set the timers, or an empty object if they are unchanged. */
