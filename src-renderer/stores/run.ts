@@ -12,33 +12,33 @@ import { FULL_COVERAGE, queryTrace, wordsOf } from '../../src-main/api/index.ts'
 import { useBridge } from './bridge.ts';
 import { useRunsStore } from './runs.ts';
 
-/** The run that this window shows. */
+/** The run that is open in this window. */
 export const useRunStore = defineStore('run', () => {
   const bridge = useBridge();
   const runs = useRunsStore();
   const runId = ref<RunId | null>(null);
   const info = shallowRef<TraceInfo | null>(null);
-  /** The newest folded snapshot of a live run; null for a saved trace. */
+  /** The latest snapshot of a live run. Null for a saved trace. */
   const snapshot = shallowRef<LiveSnapshot | null>(null);
-  /** Why the run could not be opened or its stream ended early, in words. */
+  /** The error message if the run could not be opened. */
   const error = ref<string | null>(null);
-  /** How often somebody opened a run, the one that was open already among them. */
+  /** Incremented whenever a run is opened, even if it was already open. */
   const openings = ref(0);
   const summary = computed(() => (runId.value ? (runs.byId.get(runId.value) ?? null) : null));
   const protocol = computed(() => info.value?.protocol ?? summary.value?.protocol ?? 'raft');
-  /** What its protocol calls terms, votes and the like. */
+  /** The protocol's terminology for terms, votes and so on. */
   const words = computed(() => wordsOf(protocol.value));
-  /** What its trace observes. */
+  /** What the trace records and what it does not. */
   const coverage = computed(() => info.value?.coverage ?? FULL_COVERAGE);
-  /** Whether the trace records client operations. If not, their counts are zeros that mean nothing. */
+  /** True if the trace records client operations. If it does not, their counts are meaningless zeros. */
   const hasClients = computed(() => coverage.value.clients !== 'none');
-  /** Whether its times come from the clocks of servers. People look those up by the time of day. */
+  /** True if the timestamps come from server clocks, in which case users look for events by time of day. */
   const hasServerClocks = computed(() => coverage.value.times === 'approximate');
-  /** Its cluster runs now, started by this lab. */
+  /** True if this lab started the cluster and it is still running. */
   const live = computed(() => summary.value?.status === 'live');
-  /** The live edge, or the length of the trace; nanoseconds. */
+  /** The live position, or the duration of a saved trace, in nanoseconds. */
   const endNs = computed(() => snapshot.value?.atNs ?? info.value?.durationNs ?? 0);
-  /** Every node seen so far; those that join a live run come in with its snapshots. */
+  /** All nodes seen so far. Nodes that join a live run are discovered from its snapshots. */
   const nodesKey = computed(() => {
     const live = snapshot.value?.state.nodes.map((node) => node.id) ?? [];
     const known = info.value?.nodes ?? [];
@@ -63,7 +63,7 @@ export const useRunStore = defineStore('run', () => {
     error.value = null;
   }
 
-  /** Asks the open run's trace; rejects with a sentence. */
+  /** Queries the trace of the open run. Rejects with a user-readable error. */
   function query<Q extends QueryName>(name: Q, params: QueryParams<Q>): Promise<QueryAnswer<Q>> {
     if (!runId.value) return Promise.reject(new Error('No run is open.'));
     return queryTrace(bridge, runId.value, name, params);

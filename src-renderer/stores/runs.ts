@@ -4,12 +4,12 @@ import type { IncomingTrace, ProfileSummary, RunSummary, ScenarioSummary } from 
 import { useBridge } from './bridge.ts';
 import { ofTheWindow } from './scope.ts';
 
-/** Every run the lab knows, newest first, and what new ones can be made of. */
+/** All runs that the lab knows, newest first, and the profiles and scenarios available for new runs. */
 export const useRunsStore = ofTheWindow(
   defineStore('runs', () => {
     const bridge = useBridge();
     const runs = shallowRef<RunSummary[]>([]);
-    /** Traces from elsewhere that are being copied into the data root. */
+    /** External traces that are being copied into the data folder. */
     const incoming = shallowRef<IncomingTrace[]>([]);
     const loaded = ref(false);
     const profiles = shallowRef<ProfileSummary[]>([]);
@@ -22,7 +22,7 @@ export const useRunsStore = ofTheWindow(
       loaded.value = true;
     });
 
-    /** Profiles and scenarios; rejects with a sentence. */
+    /** Loads the profiles and scenarios. Rejects with a user-readable error. */
     async function loadChoices(): Promise<void> {
       const [profileAnswer, scenarioAnswer] = await Promise.all([
         bridge.call('listProfiles', {}),
@@ -32,7 +32,7 @@ export const useRunsStore = ofTheWindow(
       scenarios.value = scenarioAnswer.scenarios;
     }
 
-    /** Takes a summary that a call answered, ahead of the stream. */
+    /** Adds or replaces a summary that a call returned, without waiting for the stream to deliver it. */
     function put(summary: RunSummary): void {
       const others = runs.value.filter((run) => run.runId !== summary.runId);
       runs.value = [summary, ...others].sort((a, b) => b.startedAt.localeCompare(a.startedAt));

@@ -1,7 +1,7 @@
 /**
- * Two kinds of stores: those of the window (settings, the list of runs, the connection) and those of a run (its cursor, selection,
- * timeline). Where two runs stand side by side the second has a Pinia of its own, so that everything below it speaks of its run;
- * the stores of the window stay the same there.
+ * There are two kinds of stores: window stores (settings, the run list, the connection) and run stores
+ * (cursor, selection, timeline). When two runs are shown together, the second gets its own Pinia instance, so
+ * that its components use its run stores. Both share the window stores.
  */
 import type { Pinia, StoreDefinition } from 'pinia';
 import { createPinia, disposePinia, piniaSymbol, setActivePinia } from 'pinia';
@@ -9,25 +9,28 @@ import { onScopeDispose, provide } from 'vue';
 
 let windowPinia: Pinia | undefined;
 
-/** Once, before the app is mounted. */
+/** Registers the window's Pinia instance. Call it once before mounting the app. */
 export function adoptWindowPinia(pinia: Pinia): Pinia {
   windowPinia = pinia;
   return pinia;
 }
 
-/** Makes a store one for the whole window, wherever it is used. */
+/** Wraps a store so that it always uses the window's Pinia instance, even below `provideRunStores`. */
 export function ofTheWindow<Use extends StoreDefinition>(use: Use): Use {
   const shared = (pinia?: Pinia | null) => use(pinia ?? windowPinia);
   return Object.assign(shared, { $id: use.$id }) as unknown as Use;
 }
 
-/** Called in a component's setup: what stands below the component has stores of its own run. They end with the component. */
+/**
+ * Gives a component's descendants their own run stores, which are disposed with the component. Call it during
+ * setup.
+ */
 export function provideRunStores(): void {
   const pinia = createPinia();
   provide(piniaSymbol, pinia);
   onScopeDispose(() => {
     disposePinia(pinia);
-    // Using a store makes its Pinia the one that calls from outside of components get.
+    // Using a store makes its Pinia the active one for calls outside components, so restore the window's.
     if (windowPinia) setActivePinia(windowPinia);
   });
 }

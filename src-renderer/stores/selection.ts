@@ -14,7 +14,10 @@ export type SelectionKind =
   | 'operation';
 export interface SelectedItem {
   kind: SelectionKind;
-  /** A node id, directed links (`n1>n2,n2>n1`), an event or message id, the number of an election or of a ballot, a fault id, an operation id. */
+  /**
+   * Depending on `kind`: a node id, a list of directed links (`n1>n2,n2>n1`), an event, message, fault or
+   * operation id, or an election or ballot number.
+   */
   id: string;
 }
 
@@ -29,7 +32,7 @@ const KINDS: readonly string[] = [
   'operation',
 ];
 
-/** What the inspector explains. */
+/** The selected item, which the inspector explains. */
 export const useSelectionStore = defineStore('selection', () => {
   const item = ref<SelectedItem | null>(null);
   const nodeId = computed(() => (item.value?.kind === 'node' ? item.value.id : null));
@@ -42,7 +45,7 @@ export const useSelectionStore = defineStore('selection', () => {
     if (names.length === 0) clear();
     else select('link', [...new Set(names)].sort().join());
   }
-  /** Adds links to those that are selected; where all of them are, takes them away. */
+  /** Adds links to the selection, or removes them if they are all selected already. */
   function toggleLinks(names: readonly LinkName[]): void {
     const all = names.every((name) => links.value.includes(name));
     const others = links.value.filter((name) => !names.includes(name));
@@ -51,13 +54,13 @@ export const useSelectionStore = defineStore('selection', () => {
   function clear(): void {
     item.value = null;
   }
-  // Ids mean something within their run only.
+  // Clear the selection when the run changes, because ids are valid only within one run.
   const run = useRunStore();
   watch(() => run.runId, clear, { flush: 'sync' });
   return { item, nodeId, links, select, selectLinks, toggleLinks, clear };
 });
 
-/** `node:n3`, as it stands in links. */
+/** Formats a selection as it appears in links, such as `node:n3`. */
 export function formatSelection(item: SelectedItem): string {
   return `${item.kind}:${item.id}`;
 }

@@ -13,11 +13,11 @@ export interface Settings {
   theme: Theme;
   density: Density;
   motion: Motion;
-  /** How large the trace of a run that is started here may become, in GB; 0: as large as the disk allows. */
+  /** The maximum trace size for new runs, in GB. 0 means that only disk space limits it. */
   traceGbMax: number;
-  /** Splitter name -> size in rem. */
+  /** The size of each resizable pane in rem, by name. */
   sizes: Record<string, number>;
-  /** Command id -> keys that replace its own. */
+  /** Custom shortcuts by command id. They replace the command's default shortcuts. */
   keys: Record<string, string[]>;
 }
 
@@ -29,7 +29,10 @@ export function defaultSettings(): Settings {
   return { theme: 'system', density: 'normal', motion: 'system', traceGbMax: 0, sizes: {}, keys: {} };
 }
 
-/** Takes what is sound of a stored text and the default for the rest; another version is not guessed at. */
+/**
+ * Parses stored settings, using the default for every invalid value. Settings with a different version are
+ * ignored.
+ */
 export function readSettings(text: string | null): Settings {
   const settings = defaultSettings();
   const stored = parse(text);
@@ -75,8 +78,9 @@ function isRecord(value: unknown): value is Record<string, unknown> {
 }
 
 /**
- * How the window looks, which keys it obeys and how large recordings may become. The browser keeps them, so that they are there at once and
- * all tabs agree; the lab does, too, so that a window at another address has them.
+ * The user's settings: appearance, shortcuts and maximum trace size. They are stored in the browser, so that
+ * they load immediately and all tabs agree, and also in the lab, so that a window at another address gets
+ * them too.
  */
 export const useSettingsStore = ofTheWindow(
   defineStore('settings', () => {
@@ -95,10 +99,10 @@ export const useSettingsStore = ofTheWindow(
         else keep();
         watch(kept, keep, { deep: true });
       })
-      // Then this browser alone has them.
+      // If the lab cannot provide them, use only the browser's copy.
       .catch(() => undefined);
 
-    /** To be put among what a new run is asked for with. */
+    /** The recording options to include in the request for a new run. */
     const recording = computed<RecordingAsked>(() =>
       traceGbMax.value === 0 ? {} : { traceBytesMax: traceGbMax.value * 1e9 },
     );

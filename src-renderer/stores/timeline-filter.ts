@@ -4,26 +4,29 @@ import type { TimelineFilter } from '../../src-main/api/index.ts';
 import { parseFilter } from './filter-line.ts';
 import { useRunStore } from './run.ts';
 
-/** Between the last key and the asking: nobody wants the messages of every letter on the way. */
+/** The debounce delay after the last keystroke, so that partial input does not trigger queries. */
 const SETTLE_MS = 250;
 const NOTHING: TimelineFilter = {};
 
-/** Which arrows and events the Timeline shows and steps through. What is typed counts once it is understood and has come to rest. */
+/**
+ * The filter that selects which messages and events the Timeline shows and steps through. Input takes effect
+ * once it is valid and the user stops typing.
+ */
 export const useTimelineFilterStore = defineStore('timeline-filter', () => {
   const run = useRunStore();
-  /** As typed. */
+  /** The filter text as typed. */
   const line = ref('');
   const filter = shallowRef<TimelineFilter>(NOTHING);
   const known = computed(() => ({ nodes: run.nodes, protocol: run.protocol }));
   const parsed = computed(() => parseFilter(line.value, known.value));
-  /** Why what is typed is not understood; what was understood before goes on to count. */
+  /** The parse error, if any. The last valid filter stays in effect meanwhile. */
   const error = computed(() => parsed.value.error);
   const active = computed(() => Object.keys(filter.value).length > 0);
-  /** To be put among a query's parameters. */
+  /** The filter in a form that can be spread into query parameters. */
   const asked = computed<{ filter?: TimelineFilter }>(() => (active.value ? { filter: filter.value } : {}));
   let timer: ReturnType<typeof setTimeout> | undefined;
 
-  /** At once, as Enter does. */
+  /** Applies the filter immediately, as pressing Enter does. */
   function apply(): void {
     clearTimeout(timer);
     const next = parsed.value.filter;
@@ -41,7 +44,7 @@ export const useTimelineFilterStore = defineStore('timeline-filter', () => {
     clearTimeout(timer);
     timer = setTimeout(apply, SETTLE_MS);
   });
-  // Nodes and terms mean something within their run only.
+  // Clear the filter when the run changes, because nodes and terms are specific to a run.
   watch(() => run.runId, clear, { flush: 'sync' });
   onScopeDispose(() => clearTimeout(timer));
   return { line, filter, known, error, active, asked, apply, set, clear };

@@ -11,7 +11,7 @@ import { useSelectionStore } from './selection.ts';
 import { useViewStore } from './view.ts';
 import { createViewpoint } from './viewpoint.ts';
 
-/** What the Timeline of this window shows, kept while other views are looked at. */
+/** The viewport and display options of the Timeline. They are kept while other views are shown. */
 export const useTimelineStore = defineStore('timeline', () => {
   const run = useRunStore();
   const cursor = useCursorStore();
@@ -22,21 +22,21 @@ export const useTimelineStore = defineStore('timeline', () => {
   const asTable = ref(false);
   const arrangement = ref<Arrangement>('time');
   const chosenRuler = ref<RulerMode | null>(null);
-  /** Logs of servers are held against other logs, which have nothing but the time of day. */
+  /** Imported server logs default to wall-clock time, because users compare them with other logs. */
   const rulerMode = computed<RulerMode>({
     get: () => chosenRuler.value ?? (run.hasServerClocks ? 'wall' : 'absolute'),
     set: (mode) => (chosenRuler.value = mode),
   });
-  /** The moment that a relative ruler counts from; null: the cursor. */
+  /** The zero point of the relative ruler, or null to use the cursor. */
   const originNs = ref<number | null>(null);
 
-  /** This very stretch, as a bookmark or a link kept it. */
+  /** Shows exactly this range, as saved in a bookmark or a link. */
   function showExactly(fromNs: number, toNs: number): void {
     viewpoint.place();
     viewpoint.look({ fromNs, toNs });
   }
 
-  /** Selects an election and shows it in the Timeline, the cursor at its beginning. */
+  /** Selects an election and shows it in the Timeline, with the cursor at its start. */
   function showElection(election: ElectionRow): void {
     cursor.pause();
     viewpoint.show(election.startedNs, electionEndNs(election));
@@ -45,13 +45,13 @@ export const useTimelineStore = defineStore('timeline', () => {
     views.show('timeline');
   }
 
-  /** Shows an election in the Timeline and plays it as the Cluster view does. */
+  /** Shows an election in the Timeline and replays it in slow motion. */
   function replay(election: ElectionRow): void {
     showElection(election);
     replayElection(election, cursor);
   }
 
-  /** The same for a ballot where nobody leads, with those around it. */
+  /** Shows a basic Paxos ballot and its neighbours in the Timeline, and replays it in slow motion. */
   function replayOwn(ballot: BallotRow): void {
     cursor.pause();
     viewpoint.show(ballot.begunNs, ballot.endedNs ?? ballot.begunNs, 1);
@@ -60,7 +60,7 @@ export const useTimelineStore = defineStore('timeline', () => {
     replayBallot(ballot, cursor);
   }
 
-  /** Shows a stretch in the Timeline and plays it slowly. */
+  /** Shows a time range in the Timeline and replays it in slow motion. */
   function replayAll(fromNs: number, untilNs: number): void {
     cursor.pause();
     viewpoint.show(fromNs, untilNs, 0);

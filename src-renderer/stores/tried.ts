@@ -3,13 +3,13 @@ import { sentenceOf } from '../wording/figures.ts';
 import { useAnnouncer } from './announcer.ts';
 
 export interface Tried {
-  /** Why the last attempt failed. It is announced, and stands until the next one. */
+  /** The error message of the last attempt. It is announced, and remains until the next attempt. */
   readonly error: Ref<string | null>;
-  /** @returns whether it could be done */
+  /** Runs `work` and returns true if it succeeded. */
   attempt(work: () => Promise<unknown>): Promise<boolean>;
 }
 
-/** For what somebody asks for and the lab may refuse. */
+/** Runs user actions that the lab may reject, and keeps the last error. */
 export function useTried(): Tried {
   const announcer = useAnnouncer();
   const error = ref<string | null>(null);

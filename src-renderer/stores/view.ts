@@ -10,26 +10,26 @@ export function isViewName(text: string): text is ViewName {
   return NAMES.includes(text);
 }
 
-/** A page of the documentation, and the heading in it. */
+/** A Help page and, optionally, a heading on it. */
 export interface HelpPlace {
   page: string;
   section?: string;
 }
 
-/** Which view fills the main pane, and which dialogs stand over it. */
+/** The current view and the dialogs that are open over it. */
 export const useViewStore = defineStore('view', () => {
   const name = ref<ViewName>('home');
   const before = ref<ViewName>('home');
   const paletteOpen = ref(false);
   const settingsOpen = ref(false);
   const linkOpen = ref(false);
-  /** What was done by hand is being looked at. */
+  /** True while the command history dialog is open. */
   const byHandOpen = ref(false);
-  /** The run's name is being edited in the run bar. */
+  /** True while the run's title is being edited in the run bar. */
   const renaming = ref(false);
-  /** Where Help is to open; null: where it was. */
+  /** Where Help should open. Null keeps its current page. */
   const helpAt = ref<HelpPlace | null>(null);
-  /** How often a view was asked for, the one that is shown among them. */
+  /** Incremented whenever a view is requested, even if it is already shown. */
   const choices = ref(0);
   const needsRun = computed(() => (RUN_VIEWS as readonly string[]).includes(name.value));
 
@@ -39,12 +39,12 @@ export const useViewStore = defineStore('view', () => {
     before.value = name.value;
     name.value = next;
   }
-  /** Opens a page of the documentation at one of its sections. */
+  /** Opens a Help page, optionally at a section. */
   function showHelp(page: string, section?: string): void {
     helpAt.value = { page, ...(section === undefined ? {} : { section }) };
     show('help');
   }
-  /** From Help back to where one was. */
+  /** Returns from Help to the previous view. */
   function back(): void {
     show(before.value);
   }

@@ -1,4 +1,7 @@
-/** Which stretch of a run is looked at, and whether the look follows the recording. One for every timeline on the screen. */
+/**
+ * Controls the visible time range of a run, and whether it follows the recording. Each timeline on screen has
+ * its own controller.
+ */
 import { ref, shallowRef, watch } from 'vue';
 import type { Ref, ShallowRef } from 'vue';
 import type { Viewport } from '../drawing/viewport.ts';
@@ -15,10 +18,13 @@ import {
   zoomAt,
 } from '../drawing/viewport.ts';
 
-/** none: the view stands where it was put; edge: it follows the recording; whole: it shows all there is. */
+/**
+ * With `none`, the view stays where it is. With `edge`, it follows the live position. With `whole`, it always
+ * shows the entire run.
+ */
 export type FollowMode = 'none' | 'edge' | 'whole';
 
-/** As much of a run as a view of it needs to know; a store or any other reactive object. */
+/** The properties of a run that a viewport needs. Any reactive object will do, including a store. */
 export interface ViewedRun {
   readonly runId: string | null;
   readonly endNs: number;
@@ -35,41 +41,48 @@ export interface ViewedCursor {
 export interface Viewpoint {
   readonly view: ShallowRef<Viewport>;
   readonly follow: Ref<FollowMode>;
-  /** Where the view belongs when the recording has come to `edgeNs`. */
+  /** Returns the viewport for the current follow mode when the recording ends at `edgeNs`. */
   viewAt(edgeNs: number): Viewport;
-  /** The user looks at this: following ends. */
+  /** Moves to a range that the user chose, and stops following. */
   look(next: Viewport): void;
   zoom(factor: number, aroundNs?: number): void;
-  /** By a share of the width; positive is later. */
+  /** Pans by a fraction of the width. Positive values move later in time. */
   pan(share: number): void;
   fit(): void;
   followLive(): void;
   show(fromNs: number, toNs: number, margin?: number): void;
-  /** The first view of a run: the edge of a live one, else the whole recording, else where a link pointed. */
+  /**
+   * Sets the initial viewport of a run, once: the live position of a live run, the whole of a short
+   * recording, or the area around the cursor in a long one.
+   */
   place(): void;
   /**
-   * It comes on the screen: the first time, unless somebody has chosen a stretch by then, the first view is that of the run as it is now.
-   * Later it is where it was, if the cursor is still in it, or where somebody asked to be shown something meanwhile.
+   * Call this when the timeline is shown. The first time, it sets the initial viewport unless a range was
+   * already chosen. Later, it keeps the previous range if that still contains the cursor or was requested
+   * while the timeline was hidden.
    */
   appear(): void;
-  /** It leaves the screen. */
+  /** Call this when the timeline is hidden. */
   leave(): void;
 }
 
 const LIVE_SPAN_NS = 10_000_000_000;
 
-/** Call within a component's setup or a store: it watches the run and its cursor until that is disposed. */
+/**
+ * Creates a viewport controller. Call it in a component's setup or in a store, because it watches the run and
+ * the cursor until that scope is disposed.
+ */
 export function createViewpoint(run: ViewedRun, cursor: ViewedCursor): Viewpoint {
   const view = shallowRef<Viewport>(fitRun(0));
   const follow = ref<FollowMode>('none');
-  /** How much is shown while following the edge: less at the beginning of a run, then this. */
+  /** The width of the view while following live. The view is narrower until the run is this long. */
   let followSpanNs = LIVE_SPAN_NS;
-  /** The run whose first view has been chosen. */
+  /** The id of the run whose initial viewport has been set. */
   let placedFor: string | null = null;
-  /** The run whose view somebody has seen or chosen. */
+  /** The id of the run whose viewport the user has seen or chosen. */
   let knownFor: string | null = null;
   let isOnScreen = false;
-  /** Somebody asked to be shown this stretch while it was not on the screen. */
+  /** True if a range was requested while the timeline was hidden. */
   let isAwaited = false;
 
   function viewAt(edgeNs: number): Viewport {
@@ -165,10 +178,10 @@ export function createViewpoint(run: ViewedRun, cursor: ViewedCursor): Viewpoint
     () => cursor.atNs,
     (atNs, before) => {
       if (cursor.atEdge || follow.value === 'whole') return;
-      // A view of the edge is where the recording had come to when it was last drawn.
+      // While following live, the view lags at the last drawn position, so it must jump to the cursor.
       if (!cursor.playing || follow.value === 'edge')
         view.value = keepInView(view.value, atNs, atNs >= before, run.endNs);
-      // Who looked elsewhere while it plays is not brought back; the view moves on with a cursor that is in it.
+      // During playback, scroll only if the cursor is visible. A user who has panned away is not pulled back.
       else if (contains(view.value, before)) view.value = glide(view.value, before, atNs, run.endNs);
     },
   );

@@ -12,7 +12,7 @@ import MomentInspector from '../features/inspector/MomentInspector.vue';
 import { useRunStore } from '../stores/run.ts';
 import { counted } from '../wording/figures.ts';
 
-/** Which rules of the protocol this run kept, what it broke, and the proof. */
+/** The Checks view: which rules of the protocol held in this run, which were violated, and the evidence. */
 const run = useRunStore();
 const checks = useChecksStore();
 const form = ref<'drawing' | 'table'>('drawing');
@@ -27,7 +27,8 @@ const nothingFound = computed(() => {
     : `Nothing was found broken, but of ${counted(unknown, 'rule')} not everything could be seen.`;
 });
 
-// A saved trace is checked when somebody looks; the cluster of a live run is not disturbed unasked.
+// A saved trace is checked when this view opens. A live run is checked only on request, so that its cluster
+// is not slowed down.
 watch(
   () => [run.runId, run.info !== null, run.live] as const,
   ([, isOpen, isLive]) => {
@@ -92,7 +93,7 @@ onUnmounted(dispose);
     </template>
 
     <div class="@container h-full overflow-y-auto" tabindex="0" role="region" aria-label="Rules and findings">
-      <!-- What was broken comes first; side by side the rules stand left all the same. -->
+      <!-- Findings come first in the document. In the two-column layout, the rules are still on the left. -->
       <div
         class="flex @min-[76rem]:h-full @min-[76rem]:flex-row-reverse"
         :class="checks.findings.length > 0 ? 'flex-col' : 'flex-col-reverse'"

@@ -26,14 +26,17 @@ import { useClusterState } from '../stores/cluster-state.ts';
 import { useDisplayedStore } from '../stores/displayed.ts';
 import { useRunStore } from '../stores/run.ts';
 
-/** The cluster at the cursor, live or recorded: who leads, what is under way, what is broken. */
+/**
+ * The Cluster view: the roles, messages in flight and active faults at the cursor, for a live or recorded
+ * run.
+ */
 const cluster = useClusterState();
 const displayed = useDisplayedStore();
 const run = useRunStore();
 const faults = useFaultsStore();
 const exercises = useExercisesStore();
 const asTable = ref(false);
-/** Below the cluster, in place of the operations. */
+/** True to show the logs below the cluster instead of the operations strip. */
 const hasLogs = ref(false);
 watch(
   () => exercises.attempt?.logs === true,

@@ -23,7 +23,7 @@ import { useRunStore } from '../stores/run.ts';
 import { useRunsStore } from '../stores/runs.ts';
 import { useTimelineStore } from '../stores/timeline.ts';
 
-/** Two runs, one above the other, laid over each other at a moment of each. */
+/** The Compare view: two runs, one above the other, aligned at a chosen point in each. */
 const run = useRunStore();
 const runs = useRunsStore();
 const compare = useCompareStore();
@@ -45,7 +45,7 @@ const startedAt = (side: Side): string => both.value?.[side].info.startedAt ?? '
 const gaps = computed(() => both.value !== null && both.value.a.info.gaps + both.value.b.info.gaps > 0);
 const warning = computed(() => both.value && setupWarning(both.value.a.info, both.value.b.info));
 
-/** Both stand on the screen and know what they are aligned at. */
+/** Both sides, once they are mounted and their alignment points have loaded. */
 const linked = computed(() => {
   const { a, b } = compare.shown;
   return a && b && both.value ? { a, b } : null;
@@ -53,7 +53,10 @@ const linked = computed(() => {
 
 const BEFORE_NS = 0.6e9;
 const AFTER_NS = 1.8e9;
-/** The first look: around the aligned moments, or at everything where that is the start. An address may have said where to look. */
+/**
+ * Set the initial viewport, unless the URL already did: around the alignment points, or the whole run if they
+ * are at the start.
+ */
 watch(
   both,
   (asked) => {

@@ -8,7 +8,7 @@ import { useLibraryStore } from '../features/runs/library-store.ts';
 import { useRunStore } from '../stores/run.ts';
 import { useViewStore } from '../stores/view.ts';
 
-/** The course: what each exercise teaches, how long it takes, and which are solved. */
+/** The Exercises view: lists the exercises with their topic, duration and solved state. */
 const exercises = useExercisesStore();
 const course = useCourseStore();
 const library = useLibraryStore();
@@ -64,7 +64,8 @@ const PAGES = [
           <span class="min-w-0 flex-1">
             <span class="font-semibold">{{ exercise.title }}</span>
             <span class="text-t2"> · {{ exercise.minutes }} minutes</span>
-            <!-- What it teaches is what it asks first. -->
+            <!-- Show the goal only once the exercise is solved, because it would give away the first
+                 question. -->
             <span class="block text-t2">{{ exercise.solved ? exercise.goal : exercise.group }}</span>
           </span>
           <button

@@ -18,7 +18,7 @@ import OutcomePage from '../features/experiments/OutcomePage.vue';
 import ResultsTable from '../features/experiments/ResultsTable.vue';
 import RunExperimentForm from '../features/experiments/RunExperimentForm.vue';
 
-/** What has been measured over many trials, what came out, and whether the source document is right. */
+/** The Experiments view: results measured over many trials, and the verdicts on the article's claims. */
 const experiments = useExperimentsStore();
 const store = useOutcomeStore();
 onUnmounted(experiments.look());

@@ -7,7 +7,7 @@ import { useBridge } from '../stores/bridge.ts';
 import { useViewStore } from '../stores/view.ts';
 import { sentenceOf } from '../wording/figures.ts';
 
-/** The documentation that ships with the lab, and every command with its keys. */
+/** The Help view: the bundled manual and the list of keyboard shortcuts. */
 const COMMANDS = 'commands';
 const HITS_MAX = 20;
 const bridge = useBridge();
@@ -21,7 +21,7 @@ const error = computed(() => pageError.value ?? help.error);
 const wanted = ref('');
 const hits = computed(() => help.find(wanted.value, HITS_MAX));
 
-/** By the task that they help with, each with its pages. */
+/** The pages, grouped by the task that they help with. */
 const groups = computed(() => {
   const [first, ...others] = help.pages;
   if (first === undefined) return [];
@@ -37,7 +37,7 @@ void help.listed.then(() => {
   if (turns === 0 && first) void show(first.name);
 });
 
-/** Pages may come in another order than they were asked for. */
+/** Counts page requests, so that a response that arrives out of order is ignored. */
 let turns = 0;
 
 async function show(name: string, at?: string): Promise<void> {
@@ -65,7 +65,7 @@ async function prepare(): Promise<void> {
   }
 }
 
-/** Enter opens the best. */
+/** Opens the best search result, for the Enter key. */
 function openFirst(): void {
   const [first] = hits.value;
   if (first) void show(first.page, first.section);

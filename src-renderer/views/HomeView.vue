@@ -12,7 +12,7 @@ import ScenarioList from '../features/runs/ScenarioList.vue';
 import { useRunsStore } from '../stores/runs.ts';
 import { sentenceOf } from '../wording/figures.ts';
 
-/** What has been recorded, and what can be started. */
+/** The Home view: the recorded runs, and the forms for starting a cluster or a scenario. */
 const runs = useRunsStore();
 const library = useLibraryStore();
 const compare = useCompareStore();

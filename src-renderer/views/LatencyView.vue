@@ -28,7 +28,10 @@ import { electionSum } from '../wording/election-times.ts';
 import { count, span } from '../wording/figures.ts';
 import { formatMoment, formatMs } from '../wording/time.ts';
 
-/** How long elections and operations of this run took, and how that compares. */
+/**
+ * The Latency view: how long the elections and operations of this run took, optionally compared with other
+ * runs.
+ */
 const run = useRunStore();
 const cursor = useCursorStore();
 const appearance = useAppearanceStore();
@@ -64,7 +67,10 @@ function showElection(at: number): void {
   const election = elections.value[at];
   if (election) timeline.showElection(election);
 }
-/** An exact value stays a number. A bound or an unknown value becomes text, in the table and in its CSV file. */
+/**
+ * Returns a cell value. An exact value stays a number. A bound or an unknown value becomes text, both in the
+ * table and in its CSV file.
+ */
 function cell(measure: RunMeasure, value: number | null, format = formatMs): string | number | null {
   const certainty = certaintyOf(measure, run.coverage, value);
   return certainty === 'exact' ? value : qualified(format(value ?? 0), certainty);

@@ -21,7 +21,10 @@ import { useTimelineFilterStore } from '../stores/timeline-filter.ts';
 import { useTimelineStore } from '../stores/timeline.ts';
 import { count } from '../wording/figures.ts';
 
-/** What happened when: lanes by node, messages between them, elections, faults, clients, and all logs at the cursor. */
+/**
+ * The Timeline view: one lane per node with the messages between them, elections, faults, client operations,
+ * and all logs at the cursor.
+ */
 const run = useRunStore();
 const settings = useSettingsStore();
 const timeline = useTimelineStore();
@@ -31,7 +34,7 @@ const filter = useTimelineFilterStore();
 const checks = useChecksStore();
 const plotPx = ref(0);
 const { data: asked, error } = useTimelineData(useTimelineScope(), plotPx);
-/** A check of the whole trace knows more than stands in it. */
+/** Prefer the findings of a full check, which may include more than the trace has stored. */
 const data = computed(() =>
   asked.value === null || checks.check === null ? asked.value : { ...asked.value, findings: checks.findings },
 );
@@ -48,14 +51,14 @@ function toggleLogs(): void {
   settings.sizes[LOGS_CLOSED] = logsOpen.value ? 1 : 0;
 }
 
-/** What the drawing does not show one by one. */
+/** A note on what is not drawn in full detail. */
 const left = computed(() => {
   const { fromNs, toNs } = timeline.view;
   if (run.info?.forgotten.some((one) => one.fromNs < toNs && one.toNs > fromNs))
     return 'where it is pale only the course of the run was kept: no finding was near';
   return data.value && leftOut(data.value, timeline.view, timeline.arrangement, run.words);
 });
-/** How many of how many messages of the shown stretch pass the filter. */
+/** The number of matching messages and of all messages in the visible range. */
 const passing = computed(() => {
   const given = data.value?.passing;
   return given && filter.active ? `${count(given.total)} of ${count(given.all)}` : null;
