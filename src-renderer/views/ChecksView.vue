@@ -20,11 +20,11 @@ const list = useTemplateRef('list');
 
 const explanation = computed(() => checks.check?.linearizability.explanation ?? null);
 const nothingFound = computed(() => {
-  if (checks.rules.length === 0) return 'What was found broken will stand here, in order of time.';
+  if (checks.rules.length === 0) return 'Violations will appear here, in time order.';
   const unknown = checks.rules.filter(({ verdict }) => verdict === 'unknown').length;
   return unknown === 0
-    ? 'Nothing was found broken.'
-    : `Nothing was found broken, but of ${counted(unknown, 'rule')} not everything could be seen.`;
+    ? 'No violations were found.'
+    : `No violations were found, but ${counted(unknown, 'rule')} could not be checked completely.`;
 });
 
 // A saved trace is checked when this view opens. A live run is checked only on request, so that its cluster
@@ -48,7 +48,7 @@ async function showFindings(rule: string): Promise<void> {
 const dispose = defineCommands([
   {
     id: 'checks.table',
-    title: 'Checks: drawing or table of what contradicts itself',
+    title: 'Checks: switch the client history between diagram and table',
     group: 'View',
     keys: ['T'],
     when: () => explanation.value !== null,
@@ -56,10 +56,10 @@ const dispose = defineCommands([
   },
   {
     id: 'checks.again',
-    title: 'Checks: check what is recorded now',
+    title: 'Checks: check the current recording',
     group: 'View',
     keys: [],
-    when: () => checks.progress === null || 'a check is under way.',
+    when: () => checks.progress === null || 'a check is already running.',
     run: () => checks.begin(),
   },
 ]);
@@ -67,15 +67,15 @@ onUnmounted(dispose);
 </script>
 
 <template>
-  <WorkPane inspector-label="What is selected">
+  <WorkPane inspector-label="Inspector">
     <template #toolbar>
       <VerdictCounts :rules="checks.rules" />
       <ChoiceRow
         v-if="explanation"
         v-model="form"
-        label="Contradictions as"
+        label="Client history as"
         :choices="[
-          { value: 'drawing', label: 'Drawing' },
+          { value: 'drawing', label: 'Diagram' },
           { value: 'table', label: 'Table' },
         ]"
       />
@@ -101,7 +101,7 @@ onUnmounted(dispose);
         <section
           ref="list"
           class="min-w-0 @min-[76rem]:flex-1 @min-[76rem]:overflow-y-auto"
-          aria-label="Findings, in order of time"
+          aria-label="Findings in time order"
         >
           <h2 class="heading px-4 pt-3">Findings</h2>
           <details v-if="run.summary?.verdict?.planted" :key="run.runId ?? ''" class="px-4 pt-2">
@@ -126,9 +126,7 @@ onUnmounted(dispose);
     </div>
 
     <template #inspector>
-      <MomentInspector
-        hint="Press an event of a finding: what it is, what led to it and what came of it is told here."
-      />
+      <MomentInspector hint="Click an event under a finding to see its details, causes and effects." />
     </template>
   </WorkPane>
 </template>

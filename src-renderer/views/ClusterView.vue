@@ -57,7 +57,7 @@ const hasLegend = useRoomForLegend();
         <CommandButton command="fault.divide" hide-key>Partition…</CommandButton>
         <CommandButton command="fault.hold" hide-key>Hold…</CommandButton>
         <CommandButton command="held.freeze" hide-key :aria-pressed="faults.frozen">{{
-          faults.frozen ? 'Go on' : 'Freeze and step'
+          faults.frozen ? 'Resume' : 'Freeze and step'
         }}</CommandButton>
       </div>
       <WorkloadSwitch v-if="run.live" />
@@ -67,7 +67,7 @@ const hasLegend = useRoomForLegend();
         class="button button-bare h-7 text-t2"
         :class="!hasLegend && 'ml-auto'"
         :aria-pressed="hasLogs"
-        :title="`${run.words.logs} below the cluster, in place of the operations`"
+        :title="`Show ${run.words.logs.toLowerCase()} below the cluster instead of operations`"
         :aria-label="`${run.words.logs} below the cluster`"
         @click="hasLogs = !hasLogs"
       >
@@ -77,7 +77,7 @@ const hasLegend = useRoomForLegend();
         type="button"
         class="button button-bare h-7 text-t2"
         :aria-pressed="asTable"
-        title="As a table"
+        title="Show as table"
         aria-label="The cluster as a table"
         @click="asTable = !asTable"
       >
@@ -87,7 +87,7 @@ const hasLegend = useRoomForLegend();
 
     <div class="relative flex h-full flex-col overflow-x-hidden overflow-y-auto">
       <p v-if="cluster.error" role="alert" class="border-b border-line px-3 py-1.5 text-fault">
-        The state at the cursor cannot be read: {{ cluster.error }}
+        Cannot read the cluster state at the cursor: {{ cluster.error }}
       </p>
       <div class="flex min-h-11 shrink-0 flex-wrap items-center gap-2 px-3 pt-2">
         <FrozenNote />
@@ -100,7 +100,7 @@ const hasLegend = useRoomForLegend();
         <TopologyPane v-else />
         <div v-if="asleep" class="pointer-events-none absolute inset-0 grid place-items-center">
           <p class="pointer-events-auto flex items-center gap-2 rounded border border-line bg-s1 px-3 py-2">
-            No node runs yet at this moment.
+            No node has started yet at this point.
             <CommandButton command="playback.next-election"
               >Go to the first {{ run.words.contest }}</CommandButton
             >

@@ -105,14 +105,14 @@ const partings = computed({
 
 <template>
   <div v-if="!ids" class="max-w-lg px-4 py-6">
-    <p class="mb-1.5 text-large font-semibold">Two runs, one above the other</p>
+    <p class="mb-1.5 text-large font-semibold">Compare two runs</p>
     <p class="mb-4 text-t2">
-      They are aligned at a moment of each, a killed leader for instance; the first difference is marked, and
-      their figures stand side by side.
+      The runs are aligned at a point in each, such as the moment the leader was killed. The first difference
+      is marked, and their metrics are shown side by side.
     </p>
     <CommandButton command="run.compare" class="button-primary">Choose the other run…</CommandButton>
   </div>
-  <WorkPane v-else inspector-label="Figures and what is selected">
+  <WorkPane v-else inspector-label="Metrics and selection">
     <template #toolbar>
       <div class="flex items-center gap-1">
         <CommandButton command="compare.zoom-out" label="Zoom out" hide-key class="button-bare">
@@ -134,7 +134,7 @@ const partings = computed({
         from
         <select v-model="partings" class="field min-w-0 text-t1" aria-label="Differences from">
           <option value="start">the start</option>
-          <option value="aligned">the aligned moment</option>
+          <option value="aligned">the alignment point</option>
         </select>
       </label>
       <RoleLegend v-if="hasLegend" class="ml-auto" />
@@ -186,8 +186,8 @@ const partings = computed({
           v-model="compare.panel"
           :label="compare.panel === 'selected' ? `Run ${compare.active.toUpperCase()}` : 'A and B'"
           :choices="[
-            { value: 'figures', label: 'Figures' },
-            { value: 'selected', label: 'Selected' },
+            { value: 'figures', label: 'Metrics' },
+            { value: 'selected', label: 'Selection' },
           ]"
         />
       </div>

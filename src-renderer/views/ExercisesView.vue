@@ -31,8 +31,8 @@ const PAGES = [
         {{ course.course?.isOwn === false ? course.course.title : 'Exercises' }}
       </h1>
       <p class="mt-1 mb-3 text-t2">
-        Each prepares a real cluster, and you break and repair it. The lab says whether you have done what was
-        asked for, and what is missing. They can be done in any order.
+        Each exercise prepares a real cluster for you to break and repair. The lab checks your work and shows
+        what is still missing. You can do the exercises in any order.
         <button
           v-for="[page, title] in PAGES"
           :key="page"
@@ -72,10 +72,10 @@ const PAGES = [
             v-if="run.live && exercises.attempt?.name === exercise.name"
             type="button"
             class="button shrink-0"
-            :aria-label="`${exercise.solved ? 'Back to it:' : 'Go on with'} ${exercise.title}`"
+            :aria-label="`${exercise.solved ? 'Return to' : 'Resume'} ${exercise.title}`"
             @click="view.show('cluster')"
           >
-            {{ exercise.solved ? 'Back to it' : 'Go on' }}
+            {{ exercise.solved ? 'Return' : 'Resume' }}
           </button>
           <button
             v-else

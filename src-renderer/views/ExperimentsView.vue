@@ -34,7 +34,7 @@ const running = computed(() => experiments.byId.get(experiments.running?.id ?? '
 const dispose = defineCommands([
   {
     id: 'experiments.table',
-    title: 'Experiments: charts or tables',
+    title: 'Experiments: switch between charts and tables',
     group: 'View',
     keys: ['T'],
     when: () => isOpen.value,
@@ -42,7 +42,7 @@ const dispose = defineCommands([
   },
   {
     id: 'experiments.list',
-    title: 'Experiments: all results',
+    title: 'Experiments: show all results',
     group: 'View',
     keys: ['Backspace'],
     when: () => isOpen.value,
@@ -50,10 +50,10 @@ const dispose = defineCommands([
   },
   {
     id: 'experiments.stop',
-    title: 'Experiments: stop the one that runs',
+    title: 'Experiments: stop the running experiment',
     group: 'View',
     keys: [],
-    when: () => experiments.running !== null || 'none runs.',
+    when: () => experiments.running !== null || 'no experiment is running.',
     run: () => experiments.stop(),
   },
 ]);
@@ -69,7 +69,7 @@ onUnmounted(dispose);
         </CommandButton>
         <ChoiceRow
           v-model="form"
-          label="Shown as"
+          label="Chart type"
           bare
           :choices="[
             { value: 'cdf', label: 'CDF' },
@@ -112,16 +112,16 @@ onUnmounted(dispose);
       <p v-if="experiments.error" class="border-b border-line px-4 py-2 text-fault" role="alert">
         {{ experiments.error }}
       </p>
-      <p v-if="experiments.starting" class="px-4 py-6 text-t2" role="status">The trials are starting…</p>
+      <p v-if="experiments.starting" class="px-4 py-6 text-t2" role="status">Starting the trials…</p>
       <div v-else-if="experiments.loaded && experiments.results.length === 0" class="max-w-lg px-4 py-6">
-        <p class="mb-1.5 text-large font-semibold">Nothing has been measured here yet.</p>
+        <p class="mb-1.5 text-large font-semibold">No results yet.</p>
         <p class="text-t2">
-          An experiment runs a scenario many times and tells how what it measures is distributed. Choose one
-          at the right and run it: in the simulation a hundred trials take some seconds.
+          An experiment runs a scenario many times and shows the distribution of what it measures. Choose one
+          on the right and run it. In the simulation, a hundred trials take a few seconds.
         </p>
       </div>
       <ResultsTable v-else-if="experiments.loaded" class="min-h-0 flex-1" />
-      <p v-else class="px-4 py-6 text-t2">Reading the results…</p>
+      <p v-else class="px-4 py-6 text-t2">Loading results…</p>
     </div>
 
     <template #inspector>

@@ -25,7 +25,7 @@ const hits = computed(() => help.find(wanted.value, HITS_MAX));
 const groups = computed(() => {
   const [first, ...others] = help.pages;
   if (first === undefined) return [];
-  const commands = { name: COMMANDS, title: 'Commands and keys', group: first.group };
+  const commands = { name: COMMANDS, title: 'Keyboard shortcuts', group: first.group };
   const found = new Map<string, { name: string; title: string }[]>();
   for (const page of [first, commands, ...others])
     found.set(page.group, [...(found.get(page.group) ?? []), page]);
@@ -103,7 +103,7 @@ watch(
           <p class="sr-only" role="status">
             {{ hits.length === 0 ? 'Nothing found' : `${hits.length} found` }}
           </p>
-          <p v-if="hits.length === 0" class="px-2 text-t2">No page speaks of that.</p>
+          <p v-if="hits.length === 0" class="px-2 text-t2">Try different words.</p>
           <button
             v-for="hit in hits"
             :key="hit.id"

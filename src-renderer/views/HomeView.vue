@@ -49,11 +49,11 @@ const tableError = computed(() => {
             class="field w-40"
             placeholder="Find a run"
             aria-label="Find a run"
-            title="By words of its name, protocol, profile or status"
+            title="Search by name, protocol, profile or status"
             @keydown.escape="wanted = ''"
           />
           <CommandButton v-if="compare.chosen.length > 0" command="run.compare">
-            {{ compare.chosen.length === 2 ? 'Compare the two chosen' : 'Compare: choose another' }}
+            {{ compare.chosen.length === 2 ? 'Compare selected runs' : 'Compare: select one more' }}
           </CommandButton>
           <CommandButton command="run.sample">Watch the sample</CommandButton>
           <OpenTrace />
@@ -74,7 +74,7 @@ const tableError = computed(() => {
         :wanted="runs.runs.length > 1 ? wanted : ''"
         class="min-h-0 flex-1"
       />
-      <p v-else class="flex-1 px-4 py-6 text-t2">Reading your runs…</p>
+      <p v-else class="flex-1 px-4 py-6 text-t2">Loading runs…</p>
       <DataFolder />
     </section>
     <div

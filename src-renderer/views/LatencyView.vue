@@ -42,7 +42,7 @@ const { data, error } = useLatencyData();
 const form = ref<'charts' | 'table'>('charts');
 const asTable = computed(() => form.value === 'table');
 const file = computed(() => run.summary?.title ?? run.info?.title ?? 'run');
-const OF = 'the trace of this run (Hand over the run, as .qlab)';
+const OF = 'this run’s trace file (export the run as .qlab)';
 const elections = computed(() => data.value?.elections ?? []);
 const colour = computed(() => appearance.tokens.colour);
 
@@ -108,7 +108,7 @@ const electionsTable = computed<ChartTable>(() => ({
 }));
 
 const ballotsTable = computed<ChartTable>(() => ({
-  columns: [{ name: 'proposer' }, { name: 'chosen', read: count }, { name: 'outbid', read: count }],
+  columns: [{ name: 'proposer' }, { name: 'chosen', read: count }, { name: 'preempted', read: count }],
   rows: (data.value?.ballots ?? []).map(({ node, chosen, outbid }) => ({ cells: [node, chosen, outbid] })),
 }));
 
@@ -168,14 +168,14 @@ function rateTick(perSecond: number): string {
 const dispose = defineCommands([
   {
     id: 'latency.table',
-    title: 'Latency: charts or tables',
+    title: 'Latency: switch between charts and tables',
     group: 'View',
     keys: ['T'],
     run: () => (form.value = form.value === 'charts' ? 'table' : 'charts'),
   },
   {
     id: 'latency.overlay',
-    title: 'Latency: lay other runs and published curves over this one',
+    title: 'Latency: overlay other runs or published curves…',
     group: 'View',
     keys: ['Shift+Y'],
     run: overlay.open,
@@ -185,7 +185,7 @@ onUnmounted(dispose);
 </script>
 
 <template>
-  <WorkPane inspector-label="What is selected">
+  <WorkPane inspector-label="Inspector">
     <template #toolbar>
       <ChoiceRow
         v-model="form"
@@ -197,24 +197,24 @@ onUnmounted(dispose);
         ]"
       />
       <div class="ml-auto flex items-center gap-2">
-        <CommandButton command="latency.overlay">Lay over…</CommandButton>
+        <CommandButton command="latency.overlay">Overlay…</CommandButton>
       </div>
     </template>
 
     <div class="@container flex h-full min-h-0 flex-col overflow-y-auto" tabindex="-1">
       <p v-if="error" class="border-b border-line px-3.5 py-2 text-fault" role="alert">
-        The trace did not answer: {{ error }}
+        Could not read the trace: {{ error }}
       </p>
       <p v-if="run.coverage.times === 'none'" class="border-b border-line px-3.5 py-2" role="note">
-        The file that this run was made of tells no times. Its lines stand 1 ms apart here: the charts show
-        their order, and not how long anything took.
+        The file that this run was imported from has no timestamps. Its lines are placed 1 ms apart, so the
+        charts show only their order, not real durations.
       </p>
       <LatencyFigures :data="data" />
       <p
         v-if="certaintyOf('detection', run.coverage) === 'at-least'"
         class="border-b border-line px-3.5 py-2 text-t2"
       >
-        This trace does not record every fault. A leader that hung or was cut off counts as lost only when
+        This trace does not record every fault. A leader that hung or was partitioned counts as lost only when
         another node starts an election, so detection and leaderless times are lower bounds.
       </p>
 
@@ -235,8 +235,8 @@ onUnmounted(dispose);
           <h2 id="ballots" class="mb-2 font-semibold">Ballots</h2>
           <FiguresTable label="Ballots" :table="ballotsTable" />
           <p class="mt-2 text-t2">
-            Each command costs a ballot, and each ballot that is outbid a further one. The Timeline shows who
-            outbid whom.
+            Each command takes one ballot, plus one more for each ballot that is preempted. The Timeline shows
+            which ballot preempted which.
           </p>
         </section>
         <ChartFrame
@@ -256,7 +256,7 @@ onUnmounted(dispose);
           <PhasesChart v-if="elections.length > 0" ref="electionChart" :bars="bars" @choose="showElection" />
           <p v-else-if="data === null" class="text-t2">Reading the trace…</p>
           <p v-else class="text-t2">
-            No election has been recorded yet. Each one is split here into detection, campaign and
+            No elections have been recorded yet. This chart splits each election into detection, campaign and
             {{ run.words.firstCommit }}.
           </p>
         </ChartFrame>
@@ -265,7 +265,7 @@ onUnmounted(dispose);
       <ChartFrame
         class="min-h-48 flex-[3]"
         title="Operation latency over time"
-        :about="`from call to answer · per ${formatMs(bucketNs / 1e6)} ms · log scale`"
+        :about="`request to response · ${formatMs(bucketNs / 1e6)} ms intervals · log scale`"
         :legend="latencyLines.map(({ name, colour: line }) => ({ name, colour: line, form: 'line' }))"
         :table="operationsTable"
         :as-table="asTable"
@@ -277,20 +277,19 @@ onUnmounted(dispose);
         <TimeChart
           v-if="hasOperations"
           ref="latencyChart"
-          label="Operation latency over time, p50 and p99. The table has the figures."
+          label="Operation latency over time, p50 and p99. The values are available as a table."
           :lines="latencyLines"
           :marks="marks"
           :format="latencyTick"
-          quantity="from call to answer"
+          quantity="Latency (request to response)"
           logarithmic
         />
         <p v-else-if="data === null" class="text-t2">Reading the trace…</p>
         <p v-else-if="!run.hasClients" class="text-t2">
-          What this run was made of does not tell of clients, so there are no times of their operations.
+          The source of this run does not record clients, so there are no operation latencies.
         </p>
         <p v-else class="text-t2">
-          No client has asked for anything yet. Switch the workload on in Cluster, and how long answers take
-          shows here.
+          No client operations yet. Turn on the workload in the Cluster view to see latencies here.
         </p>
       </ChartFrame>
       <ChartFrame
@@ -307,11 +306,11 @@ onUnmounted(dispose);
       >
         <TimeChart
           ref="throughputChart"
-          label="Acknowledged operations per second over time. The table has the figures."
+          label="Acknowledged operations per second over time. The values are available as a table."
           :lines="throughputLines"
           :marks="marks"
           :format="rateTick"
-          quantity="acknowledged operations per second"
+          quantity="Acknowledged operations per second"
         />
       </ChartFrame>
     </div>
@@ -321,8 +320,8 @@ onUnmounted(dispose);
       <MomentInspector
         :hint="
           run.words.isLed
-            ? `Choose an election: its phases, its ${run.words.votes} and what led to it are told here.`
-            : 'Press a place on a curve: the operation that took about so long is told here.'
+            ? `Select an election to see its phases, its ${run.words.votes} and what caused it.`
+            : 'Click a point on a curve to see an operation that took about that long.'
         "
       />
     </template>

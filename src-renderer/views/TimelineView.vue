@@ -55,7 +55,7 @@ function toggleLogs(): void {
 const left = computed(() => {
   const { fromNs, toNs } = timeline.view;
   if (run.info?.forgotten.some((one) => one.fromNs < toNs && one.toNs > fromNs))
-    return 'where it is pale only the course of the run was kept: no finding was near';
+    return 'pale ranges have no findings nearby, so only their main events were kept';
   return data.value && leftOut(data.value, timeline.view, timeline.arrangement, run.words);
 });
 /** The number of matching messages and of all messages in the visible range. */
@@ -68,14 +68,14 @@ onUnmounted(dispose);
 </script>
 
 <template>
-  <WorkPane inspector-label="What is selected">
+  <WorkPane inspector-label="Inspector">
     <template #toolbar>
       <TimelineToolbar :passing="passing" />
     </template>
 
     <div class="flex h-full min-h-0 flex-col">
       <p v-if="error" class="border-b border-line px-3.5 py-2 text-fault" role="alert">
-        The trace did not answer: {{ error }}
+        Could not read the trace: {{ error }}
       </p>
       <div class="min-h-0 flex-1">
         <TimelineTable v-if="timeline.asTable" />
@@ -108,8 +108,8 @@ onUnmounted(dispose);
           :aria-expanded="logsOpen"
           :aria-label="
             logsOpen
-              ? `Fold the ${run.words.logs.toLowerCase()} away`
-              : `Show the ${run.words.logs.toLowerCase()}`
+              ? `Collapse the ${run.words.logs.toLowerCase()}`
+              : `Expand the ${run.words.logs.toLowerCase()}`
           "
           @click="toggleLogs"
         >
@@ -121,7 +121,7 @@ onUnmounted(dispose);
 
     <template #inspector>
       <MomentInspector
-        :hint="`Press a message, a bar, ${run.words.isLed ? 'an election' : 'a ballot'} or a fault, or step with the arrow keys: what it is and why it happened is told here.`"
+        :hint="`To see what happened and why, click a message, a bar, ${run.words.isLed ? 'an election' : 'a ballot'} or a fault, or step with the arrow keys.`"
       />
     </template>
   </WorkPane>
