@@ -32,7 +32,7 @@ const sentence = computed(() =>
 const whileHeld = computed(() =>
   (history.interruption?.toNs ?? Infinity) > displayed.atNs &&
   displayed.state?.faults.some(({ type }) => type === 'hold')
-    ? ' while messages are held'
+    ? ' (messages are held)'
     : '',
 );
 
