@@ -15,7 +15,7 @@ import { count, counted } from '../../wording/figures.ts';
 import { formatDuration, formatMoment } from '../../wording/time.ts';
 import { operationWords } from '../following/followed-story.ts';
 import { EVENT_GROUPS } from './event-groups.ts';
-import { endOf } from './picture/arrows.ts';
+import { describeFate, endOf } from './picture/arrows.ts';
 
 /** The table view of the Timeline: the events, messages, operations or ballots in the visible time range. */
 const run = useRunStore();

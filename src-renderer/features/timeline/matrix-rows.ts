@@ -114,7 +114,7 @@ function titleOf(
   const says = command === null ? '' : `: ${command}`;
   const state = committed ? words.committed : words.notCommitted(index <= node.durable);
   const more = [
-    unknownHere ? ` by this node, although a value is already ${words.committed}` : '',
+    unknownHere ? `, although a value has been ${words.committed}` : '',
     outbid ? `, has since promised ${words.number(node.promise ?? 0)}` : '',
     index <= node.applied ? ', applied' : '',
   ].join('');

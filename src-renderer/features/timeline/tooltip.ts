@@ -7,7 +7,9 @@ import { ballotOutcome, ballotSentence, contestTitles } from '../../wording/ball
 import { faultTitle, parameterLines } from '../../wording/faults.ts';
 import { counted } from '../../wording/figures.ts';
 import { formatDuration, formatMoment, formatMs, groupThousands } from '../../wording/time.ts';
+import { ruleName } from '../../wording/verdicts.ts';
 import type { Hit } from './picture/hit.ts';
+import { describeFate } from './picture/arrows.ts';
 import { MARK_WORDS } from './picture/lane-marks.ts';
 import { sentenceOf } from './picture/segments.ts';
 

@@ -39,6 +39,11 @@ export function endOf(row: MessageRow): number | null {
   return row.deliveredNs ?? row.arrivedNs;
 }
 
+/** Returns the fate of a message as users read it. */
+export function describeFate(fate: MessageRow['fate']): string {
+  return fate === 'under-way' ? 'in flight' : fate;
+}
+
 /** Returns the median transit time of the messages that arrived. It is used to draw those that did not. */
 export function usualFlightNs(rows: readonly MessageRow[]): number {
   const flights: number[] = [];
