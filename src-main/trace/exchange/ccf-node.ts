@@ -1,9 +1,9 @@
-/** One node of a trace of CCF's consensus: its lines in the words of etcd-io/raft. */
+/** Translates the lines of one node in a CCF consensus trace to the trace format of etcd-io/raft. */
 import type { CcfConfiguration, CcfLine, CcfPacket } from './ccf-line.ts';
 import { ETCD_NONE } from './etcd-words.ts';
 import type { EtcdLine, EtcdMessage } from './etcd-words.ts';
 
-/** What happens there -> here. Everything else only shows the node's state. */
+/** Maps CCF function names to etcd event names. Other functions only report the node's state. */
 const NAMES: Readonly<Record<string, string>> = {
   become_candidate: 'BecomeCandidate',
   become_leader: 'BecomeLeader',
@@ -21,7 +21,7 @@ const NAMES: Readonly<Record<string, string>> = {
   recv_propose_request_vote: 'ReceiveTimeoutNow',
 };
 const STATE_ONLY = 'Ready';
-/** What a follower does between the entries of a message. */
+/** The functions that a follower logs while it is partway through the entries of a message. */
 const WHILE_TAKING: ReadonlySet<string> = new Set(['commit', 'add_configuration']);
 const ROLES: Readonly<Record<string, string>> = {
   Leader: 'StateLeader',
@@ -43,13 +43,16 @@ type Members = readonly [voters: readonly string[], outgoing: readonly string[]]
 export class CcfNode {
   readonly #nid: string;
   readonly #nameOf: (id: string) => string;
-  /** Each needs a majority for every vote and commit, until the next one is committed. */
+  /**
+   * The active configurations. Each needs a majority for every vote and commit until its successor is
+   * committed.
+   */
   #configurations: readonly CcfConfiguration[] = [];
   #vote: { readonly term: number; readonly nid: string } | undefined;
   #last: EtcdLine | undefined;
-  /** The entry that the leader was about to write. */
+  /** The index of the entry that the leader was about to write. */
   #writing = 0;
-  /** The last entry of the message that a follower is taking in, one entry after the other. */
+  /** The last index of the message that the follower is processing, one entry at a time. */
   #taking = 0;
 
   constructor(nid: string, nameOf: (id: string) => string) {
@@ -57,13 +60,15 @@ export class CcfNode {
     this.#nameOf = nameOf;
   }
 
-  /** One, or several where it goes from one membership to another that etcd would only reach by steps. */
+  /**
+   * Translates one line. Returns several lines for a membership change that etcd would make in several steps.
+   */
   linesOf(line: CcfLine): readonly EtcdLine[] {
     const { function: said, state, packet } = line;
     if (said === 'execute_append_entries_sync') return [];
     const votedFor = this.#votedFor(line);
     if (votedFor !== undefined) this.#vote = { term: state.current_view, nid: votedFor };
-    // Both are written just before the node does what they say.
+    // CCF logs both `commit` and `replicate` just before the node performs them.
     const commit = said === 'commit' ? (line.idx ?? state.commit_idx) : state.commit_idx;
     this.#writing = said === 'replicate' ? (line.seqno ?? 0) : 0;
     if (said.startsWith('recv')) this.#taking = said === 'recv_append_entries' ? (packet?.idx ?? 0) : 0;
@@ -90,7 +95,7 @@ export class CcfNode {
     ];
   }
 
-  /** The entry of its last line, which no further line shows. */
+  /** Returns a line for an entry that the node was about to write when the trace ended. */
   end(): readonly EtcdLine[] {
     const last = this.#last;
     if (last === undefined || this.#writing <= last.log) return [];
@@ -103,14 +108,17 @@ export class CcfNode {
     return { prop: { adopted }, other: { said, votedFor, names: adopted.flat(), adoptedAt } };
   }
 
-  /** A candidate votes for itself. Only later versions say whom a node has promised its vote. */
+  /**
+   * Returns the node that this line votes for. A candidate votes for itself. Only newer CCF versions log
+   * votes for other nodes.
+   */
   #votedFor({ function: said, packet, to_node_id: to }: CcfLine): string | undefined {
     if (said === 'become_candidate') return this.#nid;
     const isVote = packet?.msg === 'raft_request_vote_response' && packet.vote_granted;
     return said === 'send_request_vote_response' && isVote && to !== undefined ? this.#nameOf(to) : undefined;
   }
 
-  /** The newest configuration, and the one before it as long as that counts. */
+  /** The newest configuration, and the previous one while it is still active. */
   get #members(): Members {
     const [newest, previous] = this.#configurations.toReversed();
     return [this.#namesIn(newest), this.#namesIn(previous)];
@@ -177,7 +185,10 @@ function contentsOf(packet: CcfPacket): Contents {
   }
 }
 
-/** etcd leaves one joint configuration before it enters the next. */
+/**
+ * Returns the intermediate configurations, because etcd leaves one joint configuration before it enters the
+ * next.
+ */
 function between([voters, outgoing]: Members, [next, leaving]: Members): readonly Members[] {
   if (voters.length === 0) return [];
   const isSame = (a: readonly string[], b: readonly string[]): boolean =>

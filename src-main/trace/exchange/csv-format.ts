@@ -1,4 +1,4 @@
-/** Any table of a trace as CSV, with a heading. */
+/** Exports a table of a trace as CSV with a header row. */
 import { certaintyOf, type RunMeasure } from '../model/certainty.ts';
 import { csvLine, type Cell } from '../model/csv.ts';
 import type { TraceEvent } from '../model/events.ts';
@@ -13,12 +13,16 @@ import type { Redaction } from './redaction.ts';
 
 type Value = Cell | Uint8Array;
 
-/** Names of the tables, in the order of the format's page. */
+/** Returns the table names, in the order of the trace format's documentation. */
 export function tableNames(): string[] {
   return [...expectedObjects()].filter(([, sql]) => sql.startsWith('CREATE TABLE')).map(([name]) => name);
 }
 
-/** @throws ExchangeRefused that names the tables when it is none of them */
+/**
+ * Returns the writer for a table.
+ *
+ * @throws ExchangeRefused with the list of tables if the name is unknown.
+ */
 export function csvWriter(table = 'event'): Writer {
   const names = tableNames();
   if (!names.includes(table))
@@ -26,7 +30,10 @@ export function csvWriter(table = 'event'): Writer {
   return table === 'event' ? writeEvents : (from, output) => writeTable(from, table, output);
 }
 
-/** Whether a file of this table needs {@link CSV_MARK}; `table` is one of {@link tableNames}. */
+/**
+ * True if the table contains non-ASCII text and therefore needs {@link CSV_MARK}. `table` must be one of
+ * {@link tableNames}.
+ */
 export function needsMark(trace: TraceConnection, table = 'event'): boolean {
   const columns = trace.statement(`SELECT * FROM ${table}`).columns();
   const isBeyondAscii = columns
@@ -87,7 +94,7 @@ function writeTable({ trace, redaction }: TraceSource, table: string, output: Ou
   }
 }
 
-/** Columns whose texts are the lab's own words and ids, whichever table they are in. */
+/** The columns, in any table, that contain only the lab's own keywords and ids and need no redaction. */
 const OWN_WORDS: ReadonlySet<string> = new Set([
   'aspect',
   'call',
@@ -114,7 +121,7 @@ const NODE_COLUMNS: ReadonlySet<string> = new Set([
   'sender',
   'source',
 ]);
-/** Ids that are not those of operations or clients. */
+/** The id columns that do not identify operations or clients. */
 const OWN_IDS: ReadonlySet<string> = new Set(['fault.id', 'bookmark.id']);
 const LISTS: Readonly<Record<string, string>> = {
   'run.nodes': 'nodes',
@@ -132,7 +139,7 @@ const JSON_COLUMNS: ReadonlySet<string> = new Set([
   'link_density.links',
 ]);
 
-/** What is not known for harmless is hashed. */
+/** Redacts a cell. Any text that is not known to be safe is hashed. */
 function shownCell(table: string, column: string, cell: Value, redaction: Redaction): Value {
   if (cell instanceof Uint8Array) return redaction.hash(Buffer.from(cell).toString('hex'));
   if (typeof cell !== 'string') return cell;

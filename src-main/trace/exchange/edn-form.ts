@@ -1,15 +1,18 @@
-/** A field that holds a value of EDN as text. */
+/** The schema of a field that holds an EDN value as a string. */
 import { canonicalEdn, EdnSet, Keyword, readEdn, writeEdn } from './edn.ts';
 import type { Edn } from './edn.ts';
 import type { Form } from './form.ts';
 import type { Redaction } from './redaction.ts';
 
-/** A value may be a whole set, and a line of a history has so many bytes. */
+/** The length limit. It is large because a value can be an entire set. */
 const TEXT_LENGTH_MAX = 4 * 1024 * 1024;
-/** Names of steps of transactions, as Elle has them. */
+/** The names of transaction steps in Elle. */
 const STEPS: ReadonlySet<string> = new Set(['r', 'w', 'read', 'write', 'append']);
 
-/** Redacted it keeps its lists, and the words that say what a transaction does, so that a history can still be judged. */
+/**
+ * The schema of an EDN field. Redaction preserves lists and the names of transaction steps, so the history
+ * can still be checked.
+ */
 export const edn: Form = {
   flaw(text) {
     if (typeof text !== 'string' || text.length > TEXT_LENGTH_MAX) return 'must be a text';

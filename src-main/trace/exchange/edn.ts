@@ -1,9 +1,10 @@
 /**
- * Reads and writes EDN as far as histories need it (github.com/edn-format/edn): nil, booleans, numbers, strings, characters, keywords,
- * symbols, lists, vectors, maps, sets and tags. What comes from outside is bounded in depth and size.
+ * Reads and writes the subset of EDN that histories need (github.com/edn-format/edn): nil, booleans, numbers,
+ * strings, characters, keywords, symbols, lists, vectors, maps, sets and tags. Untrusted input is limited in
+ * depth and size.
  */
 
-/** A keyword without its colon. */
+/** An EDN keyword. `name` excludes the colon. */
 export class Keyword {
   readonly name: string;
   constructor(name: string) {
@@ -11,7 +12,10 @@ export class Keyword {
   }
 }
 
-/** A number that JavaScript's would round or take for another one, by its text: beyond 2^53, a ratio, a decimal, `1.0`. */
+/**
+ * A number kept as text because JavaScript would round it or confuse it with another: an integer beyond 2^53,
+ * a ratio, a decimal, or `1.0`.
+ */
 export class Numeral {
   readonly text: string;
   constructor(text: string) {
@@ -26,12 +30,12 @@ export class EdnSet {
   }
 }
 
-/** Lists and vectors are arrays; symbols are strings. */
+/** An EDN value. Lists and vectors are arrays, and symbols are strings. */
 export type Edn = null | boolean | number | string | Keyword | Numeral | EdnSet | Edn[] | EdnMap;
-/** Keys by their text: those that are keywords by their names. */
+/** An EDN map. Keyword keys are stored by name, and other keys by their EDN text. */
 export type EdnMap = Map<string, Edn>;
 
-/** The text is no EDN; `at` is the offset where it ceases to be. */
+/** A syntax error in EDN text. `at` is the offset of the error. */
 export class EdnError extends Error {
   readonly at: number;
   constructor(what: string, at: number) {
@@ -46,7 +50,11 @@ const ENDS_ATOM = /[\s,()[\]{}";]/;
 const CHARACTERS: Readonly<Record<string, string>> = { newline: '\n', return: '\r', space: ' ', tab: '\t' };
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', b: '\b', f: '\f' };
 
-/** One value from the beginning of the text, and the offset behind it. @throws EdnError */
+/**
+ * Parses one value starting at `from`, and returns it with the offset just after it.
+ *
+ * @throws EdnError
+ */
 export function readEdn(text: string, from = 0): { value: Edn; end: number } {
   const reader = new EdnReader(text, from);
   const value = reader.value(0);
@@ -117,7 +125,7 @@ class EdnReader {
     return true;
   }
 
-  /** A set, a value that is to be left out, or a tag, which says nothing that is needed here. */
+  /** Parses what follows a `#`: a set, a discarded value, or a tag. Tags are ignored. */
   #dispatch(depth: number): Edn {
     this.at++;
     const next = this.#text[this.at];
@@ -195,14 +203,17 @@ function integerOf(atom: string): number | Numeral {
   return Number.isSafeInteger(value) ? value : new Numeral(BigInt(atom.replace(/^\+|N$/g, '')).toString());
 }
 
-/** `1.0` is not 1, and what is larger than 2^53 has neighbours that would be rounded to the same. */
+/**
+ * Parses a decimal. `1.0` must differ from 1, and numbers above 2^53 would be rounded to the same value as
+ * their neighbours.
+ */
 function decimalOf(atom: string): number | Numeral {
   const value = Number.parseFloat(atom);
   if (atom.endsWith('M') || Math.abs(value) > Number.MAX_SAFE_INTEGER) return new Numeral(atom);
   return Number.isInteger(value) ? new Numeral(`${value}.0`) : value;
 }
 
-/** One line, in the order in which the value holds its parts. */
+/** Serializes a value on one line, keeping the order of its elements. */
 export function writeEdn(value: Edn): string {
   if (value === null) return 'nil';
   if (typeof value === 'string') return ednString(value);
@@ -215,7 +226,7 @@ export function writeEdn(value: Edn): string {
   return String(value);
 }
 
-/** The same text for equal values: in maps and sets the order says nothing. */
+/** Serializes a value with sorted maps and sets, so that equal values produce the same text. */
 export function canonicalEdn(value: Edn): string {
   return writeEdn(inOrder(value));
 }
@@ -233,12 +244,12 @@ function byFirst([a]: readonly [string, Edn], [b]: readonly [string, Edn]): numb
   return a < b ? -1 : 1;
 }
 
-/** Keys that cannot be names of keywords are texts of other values. */
+/** Returns the EDN text of a map key. A key that cannot be a keyword name is already EDN text. */
 function keyText(key: string): string {
   return /^(?:["[{(#\\]|[+-]?\d)/.test(key) ? key : `:${key}`;
 }
 
-/** The key of a map as the value that it was written as. */
+/** Converts a key of an {@link EdnMap} back to its EDN value. */
 export function keyOf(key: string): Edn {
   return readEdn(keyText(key)).value;
 }

@@ -1,4 +1,4 @@
-/** Changes of membership that a leader asks for, in the words of etcd-io/raft. */
+/** Expresses a leader's membership changes as etcd-io/raft configuration changes. */
 import type { Configuration, NodeId } from '../../consensus/replica.ts';
 import { flawOfFields } from './form.ts';
 import { EVENT_FORMS } from './event-forms.ts';
@@ -9,7 +9,7 @@ export interface EtcdChange {
   readonly action: 'AddNewServer' | 'AddLearner' | 'RemoveServer';
 }
 
-/** The configuration that an entry of the protocol's own holds; undefined for any other entry. */
+/** Returns the configuration that a log entry holds, or undefined if it is not a configuration entry. */
 export function configurationIn(
   entry: { readonly id?: string; readonly data: string } | undefined,
 ): Configuration | undefined {
@@ -23,7 +23,10 @@ export function configurationIn(
   }
 }
 
-/** Each node that becomes a voter, a learner or nothing; none where a joint configuration is left. */
+/**
+ * Returns a change for each node that becomes a voter or learner, or is removed. Leaving a joint
+ * configuration produces none.
+ */
 export function changesBetween(before: Configuration | undefined, next: Configuration): EtcdChange[] {
   const changes: EtcdChange[] = [];
   const add = (nodes: readonly NodeId[], action: EtcdChange['action']): void => {

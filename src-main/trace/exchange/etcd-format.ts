@@ -1,4 +1,4 @@
-/** A trace in the shape of etcd-io/raft's, a line each, as its logger writes them. */
+/** Exports a trace in the trace format of etcd-io/raft, one event per line, as its logger writes them. */
 import { EtcdLines } from './etcd-lines.ts';
 import type { TraceSource } from './exporting.ts';
 import type { Output } from './output-file.ts';
@@ -9,10 +9,10 @@ export function writeEtcdFormat(from: TraceSource, output: Output): void {
   let lastNs = startedNs - 1n;
   for (const event of from.events()) {
     for (const line of lines.of(event)) {
-      // etcd's validation sorts the lines by this text first, so no two may be of one moment.
+      // etcd's validator sorts lines by this timestamp, so every line needs a distinct one.
       const ns = startedNs + BigInt(event.atNs);
       lastNs = ns > lastNs ? ns : lastNs + 1n;
-      // Nanoseconds do not fit into a double that also holds the seconds since 1970.
+      // Format from a bigint, because a double cannot hold a Unix time with nanosecond precision.
       const digits = lastNs.toString().padStart(10, '0');
       const ts = `${digits.slice(0, -9)}.${digits.slice(-9)}`;
       output.write(

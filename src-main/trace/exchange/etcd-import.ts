@@ -1,6 +1,7 @@
 /**
- * Makes a trace of the lines that etcd-io/raft writes of itself (`state_trace.go`), bare or in the envelope of a logger. A line says
- * what a node is like after something happened; what changed is told by comparing it with the node's line before.
+ * Imports the trace that etcd-io/raft emits (`state_trace.go`), either bare or wrapped in a logger's
+ * envelope. Each line gives a node's state after an event. Changes are derived by comparing it with the
+ * node's previous line.
  */
 import type { EventPayload, MessageId } from '../model/events.ts';
 import type { NodeId } from '../../consensus/replica.ts';
@@ -21,7 +22,7 @@ import type { ExternalFormat } from '../model/format-coverage.ts';
 
 const ETCD_REMEDY = 'Record the trace again with a TraceLogger that writes one event a line.';
 const LINE_BYTES_MAX = 4 * 1024 * 1024;
-/** Messages that were sent and not yet received; older ones are taken for lost. */
+/** The limit on messages that were sent but not yet received. Beyond it, the oldest are treated as lost. */
 const UNDER_WAY_MAX = 500_000;
 
 const ETCD: Source = {
@@ -39,18 +40,18 @@ const ETCD: Source = {
   ],
 };
 
-/** Who wrote the lines. */
+/** Describes the tool that wrote the lines. */
 export interface Source {
   readonly format: ExternalFormat;
   readonly what: string;
   readonly remedy: string;
-  /** What no line tells. */
+  /** What the lines do not record. */
   readonly unknown: readonly string[];
-  /** What follows from the lines, and is in none of them. */
+  /** What is inferred from the lines rather than recorded in them. */
   readonly workedOut?: readonly string[];
 }
 
-/** @throws ExchangeRefused that names file, line and field */
+/** @throws ExchangeRefused with the file, line and field at fault. */
 export function importEtcd(job: ImportJob): ImportedRun {
   const reading = new EtcdImport(job, ETCD);
   for (const line of readLines(job.file, { lineBytesMax: LINE_BYTES_MAX, progress: job.progress })) {
@@ -60,17 +61,17 @@ export function importEtcd(job: ImportJob): ImportedRun {
   return reading.finish();
 }
 
-/** A message that was sent and is not received yet. */
+/** A message that was sent but not yet received. */
 interface UnderWay {
   readonly id: MessageId | undefined;
-  /** The terms of its entries as the sender had them. */
+  /** The terms of its entries in the sender's log. */
   readonly runs: readonly LogRun[];
-  /** The sender's disk when an answer left it, and its incarnation. */
+  /** What the sender must have synced before it sent this reply. */
   readonly synced: Synced | undefined;
   readonly incarnation: number;
 }
 
-/** A node has begun, and its state is not loaded yet. */
+/** A node that has started but has not loaded its state yet. */
 interface Starting {
   readonly line: EtcdLine;
   readonly tell: (payload: EventPayload) => void;
@@ -82,9 +83,12 @@ export class EtcdImport {
   readonly #clock: SourceClock;
   readonly #nodes = new Map<NodeId, EtcdNode>();
   readonly #starting = new Map<NodeId, Starting>();
-  /** Nodes that others speak of, and that have not spoken yet: what they start with stands in their own first line. */
+  /**
+   * Nodes that other nodes mention but that have no line of their own yet. Their initial state comes from
+   * their first line.
+   */
   readonly #expected = new Map<NodeId, Starting['tell']>();
-  /** Text of a message -> the messages under way that say it, oldest first. */
+  /** The in-flight messages, grouped by contents, oldest first. */
   readonly #underWay = new Map<string, UnderWay[]>();
   #unsent = 0;
   #lines = 0;
@@ -108,7 +112,7 @@ export class EtcdImport {
     else this.#recordAll(id, node.changes(line));
     if (line.msg !== undefined && line.name.startsWith('Send')) this.#send(node, line.msg);
     if (line.name === 'ChangeConf') this.#changeConf(id, line);
-    // In etcd a candidate sends its vote to itself.
+    // In etcd a candidate sends its vote to itself. Other tools do not, so the vote is counted here.
     const own = line.name === 'BecomeCandidate' && line.other !== undefined;
     const tally = own ? node.tally(id, line.state.term, true) : undefined;
     if (tally !== undefined) this.#record(id, tally);
@@ -137,7 +141,10 @@ export class EtcdImport {
     return { header, status: 'complete', reason: 'imported', noted: [] };
   }
 
-  /** etcd writes `InitState` before it has loaded its state: the next `BecomeFollower` tells what the disk held. */
+  /**
+   * Starts a node. etcd logs `InitState` before it loads its state, so the next `BecomeFollower` shows what
+   * the disk held.
+   */
   #begin(node: EtcdNode, line: EtcdLine): void {
     this.#starting.get(node.id)?.tell(node.startUnloaded(line));
     const tell = this.#expected.get(node.id) ?? this.#startLater(node.id);
@@ -158,13 +165,13 @@ export class EtcdImport {
     if (!this.#nodes.has(id) && !this.#expected.has(id)) this.#expected.set(id, this.#startLater(id));
   }
 
-  /** Whether the node has its state, so that the line can be compared with it. */
+  /** True if the node's state is loaded, so that the line can be compared with it. */
   #hasStarted(node: EtcdNode, line: EtcdLine): boolean {
     const starting = this.#starting.get(node.id);
     if (starting === undefined) return true;
     if (line.name === 'InitState' || (line.name === 'ApplyConfChange' && line.state.term === 0)) return false;
     this.#starting.delete(node.id);
-    // A line of receipt is written before the message is taken in: it shows the node as it came up.
+    // A `Receive` line is logged before the message is processed, so it shows the state at startup.
     const isAsLoaded = line.name === 'BecomeFollower' || line.name.startsWith('Receive');
     const loaded = { ...line, prop: { ...starting.line.prop, ...line.prop } };
     starting.tell(node.start(isAsLoaded ? loaded : starting.line));
@@ -187,7 +194,7 @@ export class EtcdImport {
     const runs = runsIn(message, node);
     const { type, body } = messageOfEtcd(message, runs);
     const to = nodeOfEtcd(message.to);
-    // A message to itself goes over no link.
+    // A message from a node to itself does not cross a link.
     const id =
       to === node.id
         ? undefined
@@ -207,9 +214,12 @@ export class EtcdImport {
     if (!oldest.done) this.#underWay.delete(oldest.value);
   }
 
-  /** The oldest sending that says the same is the one that is received; a sending that is not in the file has a number that no event has. */
+  /**
+   * Matches a received message with the oldest identical send. If the send is not in the file, the message
+   * gets an id that no event has.
+   */
   #receive(node: EtcdNode, line: EtcdLine, message: EtcdMessage): void {
-    // The line is written before the message is taken in.
+    // The line is logged before the message is processed.
     this.#recordAll(node.id, node.changes(line));
     const key = keyOf(message);
     const waiting = this.#underWay.get(key);
@@ -227,7 +237,9 @@ export class EtcdImport {
       node.isOffered(message, sent?.runs ?? runsIn(message, this.#nodeOf(from)));
   }
 
-  /** An answer leaves once its sender has synced what it says, so its arrival shows what was on that disk. */
+  /**
+   * A reply is sent only after its sender has synced, so its arrival proves what was on the sender's disk.
+   */
   #noteSynced(from: NodeId, { synced, incarnation }: UnderWay): void {
     const sender = this.#nodes.get(from);
     if (sender === undefined || synced === undefined || incarnation !== this.#clock.incarnationOf(from))
@@ -248,7 +260,7 @@ export class EtcdImport {
   }
 }
 
-/** The terms of the entries that it carries, as its sender has them now. */
+/** Returns the terms of the entries in a message, according to the sender's current log. */
 function runsIn({ type, index, entries, entriesTerm }: EtcdMessage, { log }: EtcdNode): readonly LogRun[] {
   const isSnapshot = type === 'MsgSnap';
   const [first, last] = isSnapshot ? [entries, entries] : [index + 1, index + entries];

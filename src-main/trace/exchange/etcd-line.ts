@@ -1,4 +1,4 @@
-/** One line of an etcd trace, checked. */
+/** Parses and validates one line of an etcd-io/raft trace. */
 import { z } from 'zod';
 import { ETCD_EVENTS } from './etcd-words.ts';
 import type { EtcdLine } from './etcd-words.ts';
@@ -37,7 +37,11 @@ const lineSchema = z.object({
   prop: z.record(z.string(), z.unknown()).nullish(),
 });
 
-/** The event stands in the field `event` of a logger's line, or is the line. @throws ExchangeRefused that names the field */
+/**
+ * Parses a line, either bare or wrapped in a logger's `event` field.
+ *
+ * @throws ExchangeRefused with the name of the invalid field.
+ */
 export function readEtcdLine(file: string, number: number, fields: Fields): EtcdLine {
   const inner = 'event' in fields ? fields['event'] : fields;
   const read = lineSchema.safeParse(inner);

@@ -1,6 +1,6 @@
 /**
- * The lines that a cluster of etcd-io/raft would write of itself (`state_trace.go`) if it did what our events tell: in its order, with
- * the state that its specification (`Traceetcdraft.tla`) expects to find in them.
+ * Generates the trace lines (`state_trace.go`) that an etcd-io/raft cluster would log for the lab's events,
+ * in etcd's order and with the state that its specification (`Traceetcdraft.tla`) expects.
  */
 import type { Configuration, NodeId, Role } from '../../consensus/replica.ts';
 import type { MessageId, TraceEvent } from '../model/events.ts';
@@ -14,28 +14,30 @@ import type { EtcdConf, EtcdLine, EtcdMessage } from './etcd-words.ts';
 
 type Said<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { kind: Kind }>;
 
-/** Sent and not yet taken in; older ones are taken for lost. */
+/** The limit on messages that were sent but not yet received. Beyond it, the oldest are treated as lost. */
 const UNDER_WAY_MAX = 200_000;
 
 interface UnderWay {
   readonly from: Writer;
   readonly message: EtcdMessage;
-  /** The number of times that its sender had written `Ready` before. */
+  /** The number of `Ready` lines that the sender had logged before sending. */
   readonly readies: number;
 }
 
-/** A node, and all that is remembered of it beside its state. */
+/** A node's state, plus the bookkeeping needed to generate its lines. */
 interface Writer {
   readonly nid: string;
   readonly node: NodeState;
-  /** The configuration that it has applied. Ours go by the newest in their log, those of etcd by this one. */
+  /**
+   * The applied configuration. etcd nodes use this one, whereas the lab's nodes use the newest in their log.
+   */
   applied: Configuration | undefined;
-  /** The node has entered a term, and the line that says so is still to come. */
+  /** True if the node has entered a new term but the line for it has not been generated yet. */
   entersTerm: boolean;
-  /** The node is a candidate that has not voted for itself yet. */
+  /** True for a candidate that has not voted for itself yet. */
   stands: boolean;
   readies: number;
-  /** Answers to itself that wait for its disk. */
+  /** The node's replies to itself that are waiting for a disk sync. */
   readonly own: UnderWay[];
 }
 
@@ -48,11 +50,11 @@ export class EtcdLines {
     this.#state = initialState(nodes);
   }
 
-  /** The lines that the event stands behind, none for most. */
+  /** Returns the lines for an event. Most events produce none. */
   of(event: TraceEvent): EtcdLine[] {
     const before = this.#writers.get(event.source);
     const lines: EtcdLine[] = [];
-    // A vote for itself is that of a candidate, whose change of role says the term in a line of its own.
+    // A node that votes for itself is a candidate, whose `BecomeCandidate` line reports the new term.
     const stands = event.kind === 'vote' && event.candidate === event.source;
     if (before?.entersTerm === true && !stands) {
       before.entersTerm = false;
@@ -111,7 +113,10 @@ export class EtcdLines {
     return writer;
   }
 
-  /** A message leaves with the `Ready` behind it, so those of the incarnation before are on their way by now. */
+  /**
+   * Generates the lines for a node start. Messages are sent with the next `Ready`, so any from the previous
+   * incarnation need one first.
+   */
   #start(writer: Writer, { configuration }: Said<'node-started'>): EtcdLine[] {
     const left = [...this.#underWay.values()].some(
       (one) => one.from === writer && one.readies === writer.readies,
@@ -120,7 +125,7 @@ export class EtcdLines {
     writer.own.length = 0;
     writer.stands = false;
     writer.applied ??= configuration;
-    // etcd has no name for a disk; without it, an empty one in place of another would look like a loss.
+    // etcd has no disk id. Without one, a replaced disk would look like data loss.
     const { storageId } = writer.node;
     return [...lines, lineOf(writer, 'InitState', storageId === null ? {} : { prop: { disk: storageId } })];
   }
@@ -131,7 +136,7 @@ export class EtcdLines {
       writer.stands = true;
       return writer.node.votedFor === writer.node.id ? this.#stand(writer) : [];
     }
-    // etcd has one word for followers with and without a vote, and none for who asks for promises.
+    // etcd does not distinguish learners from followers, and has no event for becoming a pre-candidate.
     const wasFollower = from === 'follower' || from === 'learner';
     return to === 'pre-candidate' || wasFollower ? [] : [lineOf(writer, 'BecomeFollower')];
   }
@@ -142,7 +147,10 @@ export class EtcdLines {
     return [lineOf(writer, 'BecomeCandidate'), answerItself(writer, 'MsgVoteResp', 0)];
   }
 
-  /** etcd writes its line before it appends an entry, and answers itself behind it. */
+  /**
+   * Generates the lines for new entries. etcd logs a line before it appends an entry, and acknowledges the
+   * entry to itself afterwards.
+   */
   #create(writer: Writer, { first, last, entries }: Said<'append'>): EtcdLine[] {
     const lines: EtcdLine[] = [];
     let configuration = writer.node.configuration?.configuration;
@@ -151,14 +159,14 @@ export class EtcdLines {
       const changes = next === undefined ? undefined : changesBetween(configuration, next);
       configuration = next ?? configuration;
       if (changes === undefined) lines.push({ ...lineOf(writer, 'Replicate'), log: first - 1 });
-      // Leaving a joint configuration changes nobody, and etcd says nothing of it.
+      // Leaving a joint configuration changes no member, and etcd logs nothing for it.
       else if (changes.length > 0)
         lines.push({ ...lineOf(writer, 'ChangeConf', { prop: { cc: { changes } } }), log: first - 1 });
     }
     return [...lines, answerItself(writer, 'MsgAppResp', last)];
   }
 
-  /** Answers to itself arrive once its disk holds what they say. */
+  /** Delivers a node's replies to itself once its disk holds what they acknowledge. */
   #hearItself(writer: Writer, type: 'MsgVoteResp' | 'MsgAppResp', upTo: number): EtcdLine[] {
     const lines: EtcdLine[] = [];
     for (let at = 0; at < writer.own.length; at++) {
@@ -186,7 +194,7 @@ export class EtcdLines {
   }
 }
 
-/** Nothing arrives before the `Ready` that it leaves with. */
+/** Generates the lines for a received message. It cannot arrive before the `Ready` that sends it. */
 function take(writer: Writer, { from, message, readies }: UnderWay): EtcdLine[] {
   const lines = readies === from.readies ? [ready(from)] : [];
   return [...lines, lineOf(writer, `Receive${eventName(message.type)}`, { msg: message })];
@@ -203,7 +211,7 @@ function answerItself(writer: Writer, type: 'MsgVoteResp' | 'MsgAppResp', index:
   return lineOf(writer, `Send${eventName(type)}`, { msg: message });
 }
 
-/** The line shows the configuration that is left, and names the voters of the next. */
+/** Generates `ApplyConfChange`, which shows the old configuration and lists the voters of the new one. */
 function apply(writer: Writer, configuration: Configuration): EtcdLine[] {
   const line = lineOf(writer, 'ApplyConfChange', { prop: { cc: { newconf: idsOf(configuration.voters) } } });
   writer.applied = configuration;
@@ -214,7 +222,8 @@ function lineOf({ nid, node, applied }: Writer, name: string, more: Partial<Etcd
   const { term, votedFor, commit, role, lastIndex, configuration } = node;
   const conf = confOf(applied);
   const adopted = confOf(configuration?.configuration);
-  // A node of ours may go by a configuration before it is applied; etcd lets a line carry more than it reads.
+  // The lab's nodes may use a configuration before applying it. It goes in an extra field, which etcd
+  // ignores.
   const prop = JSON.stringify(adopted) === JSON.stringify(conf) ? more.prop : { ...more.prop, adopted };
   return {
     name,

@@ -1,17 +1,17 @@
-/** The log of a node of an etcd trace as runs of equal term, as far as messages and terms tell it. */
+/** A node's log in an etcd trace, as runs of equal terms reconstructed from messages and term changes. */
 import type { LogIndex, Term } from '../../consensus/replica.ts';
 import type { LogRun } from '../model/state.ts';
 
-/** The term of an entry that is there and of which no line tells more. */
+/** The term of an entry that exists but whose term the trace does not reveal. */
 export const UNKNOWN_TERM: Term = 0;
 
 export class EtcdLog {
   last: LogIndex = 0;
-  /** Entries up to here are gone: a snapshot stands for them. */
+  /** The last entry that a snapshot has replaced. */
   start: { readonly index: LogIndex; readonly term: Term } | undefined;
   #runs: LogRun[] = [];
 
-  /** All that it holds. */
+  /** A copy of all term runs. */
   get runs(): LogRun[] {
     return this.#runs.map((run) => ({ ...run }));
   }
@@ -20,7 +20,7 @@ export class EtcdLog {
     return this.#runAt(index)?.term ?? (index === this.start?.index ? this.start.term : UNKNOWN_TERM);
   }
 
-  /** The runs of these entries; those that it does not hold are of an unknown term. */
+  /** Returns the term runs for a range. Entries that are not in the log get `UNKNOWN_TERM`. */
   between(first: LogIndex, last: LogIndex): LogRun[] {
     const found: LogRun[] = [];
     for (let index = first; index <= last;) {
@@ -39,7 +39,7 @@ export class EtcdLog {
     this.last = last;
   }
 
-  /** Removes everything from `first` on. */
+  /** Removes the entry at `first` and all later entries. */
   cut(first: LogIndex): void {
     if (first > this.last) return;
     for (let run = this.#runs.at(-1); run !== undefined && run.last >= first; run = this.#runs.at(-1)) {
@@ -50,14 +50,17 @@ export class EtcdLog {
     if ((this.start?.index ?? 0) > this.last) this.start = undefined;
   }
 
-  /** Gives way to a snapshot. */
+  /** Replaces the log with a snapshot. */
   restart(index: LogIndex, term: Term): void {
     this.#runs = [];
     this.start = { index, term };
     this.last = index;
   }
 
-  /** The first of these entries that it lacks, or has of another term; undefined: it holds them all. */
+  /**
+   * Returns the first of the given entries that is missing or has a different term, or undefined if the log
+   * has them all.
+   */
   firstMissing(entries: readonly LogRun[]): LogIndex | undefined {
     for (const { first, last, term } of entries) {
       for (let index = first; index <= last;) {
@@ -71,13 +74,13 @@ export class EtcdLog {
     return undefined;
   }
 
-  /** The last entry before the next run. */
+  /** Returns the last index before the next run. */
   #holeEndAt(index: LogIndex): LogIndex {
     const next = this.#runs.find(({ first }) => first > index);
     return next === undefined ? Infinity : next.first - 1;
   }
 
-  /** The search begins at the end, near which the index nearly always is. */
+  /** Searches backwards, because the index is almost always near the end. */
   #runAt(index: LogIndex): LogRun | undefined {
     for (let at = this.#runs.length - 1; at >= 0; at--) {
       const run = this.#runs[at];

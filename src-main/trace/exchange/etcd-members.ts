@@ -1,11 +1,11 @@
-/** The configuration that a node of an etcd trace goes by, told as it changes. */
+/** Tracks the active configuration of a node in an etcd trace, and emits events when it changes. */
 import type { Configuration, LogIndex, NodeId } from '../../consensus/replica.ts';
 import type { EventPayload } from '../model/events.ts';
 import { byNumber } from '../model/reducer.ts';
 import { nodeOfEtcd } from './etcd-words.ts';
 import type { EtcdConf, EtcdLine } from './etcd-words.ts';
 
-/** A configuration and the text by which it is compared. */
+/** A configuration with a string key for comparisons. */
 interface Known {
   readonly text: string;
   readonly configuration: Configuration;
@@ -14,12 +14,12 @@ interface Known {
 export class EtcdMembers {
   #inForce: Known | undefined;
   #applied: Known | undefined;
-  /** The entry that stands for the one in force. */
+  /** The log index of the active configuration. */
   #index: LogIndex = 0;
-  /** Voters that the last line was about to bring in force. */
+  /** The voters that the previous line was about to activate. */
   #coming: readonly string[] | undefined;
 
-  /** The configuration that the node comes up with, if the line knows one. */
+  /** Resets the state for a node start. Returns the initial configuration, if the line has one. */
   start({ conf }: EtcdLine): Configuration | undefined {
     this.#inForce = knownOf(conf);
     this.#applied = this.#inForce;
@@ -28,12 +28,12 @@ export class EtcdMembers {
     return this.#inForce?.configuration;
   }
 
-  /** Votes that elect a leader. */
+  /** The number of votes needed to elect a leader. */
   get majority(): number {
     return Math.floor((this.#inForce?.configuration.voters.length ?? 0) / 2) + 1;
   }
 
-  /** Whether the node may vote; without a configuration nobody can tell that it may not. */
+  /** True if the node is a voter. Without a known configuration, every node is assumed to be one. */
   votes(node: NodeId): boolean {
     if (this.#inForce === undefined) return true;
     const { voters, outgoing } = this.#inForce.configuration;
@@ -41,8 +41,9 @@ export class EtcdMembers {
   }
 
   /**
-   * etcd goes by a configuration once it is applied, and writes `ApplyConfChange` just before. A node that goes by it from its entry
-   * on says so in `adopted`. Which entry it was, no line tells.
+   * Returns the configuration events for a line. etcd activates a configuration when it is applied, and logs
+   * `ApplyConfChange` just before. Nodes that activate it on append report it in `adopted`. No line records
+   * the entry's index.
    */
   changes({ name, conf, prop, state, log, other }: EtcdLine): EventPayload[] {
     this.#coming = name === 'ApplyConfChange' ? newConfOf(prop) : undefined;
@@ -59,7 +60,10 @@ export class EtcdMembers {
     return events;
   }
 
-  /** Nothing more is told: what the last line was about to bring in force is, unless that was but half of a joint configuration. */
+  /**
+   * At the end of the trace, activates the configuration that the last line announced, unless it was only
+   * half of a joint configuration.
+   */
   end(commit: LogIndex): EventPayload[] {
     const coming = this.#coming === undefined ? undefined : knownOf([this.#coming, []]);
     if (coming === undefined || coming.text === this.#inForce?.text) return [];
@@ -84,7 +88,10 @@ export class EtcdMembers {
   }
 }
 
-/** undefined where nobody votes: the node has not learnt yet who takes part. */
+/**
+ * Converts an etcd configuration. Returns undefined if it has no voters, because the node does not know the
+ * membership yet.
+ */
 function knownOf(conf: EtcdConf | undefined): Known | undefined {
   if (conf === undefined || conf[0].length === 0) return undefined;
   const [voters, outgoing] = conf.map((ids) => ids.map(nodeOfEtcd).sort(byNumber));

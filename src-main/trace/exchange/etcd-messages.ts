@@ -1,4 +1,7 @@
-/** Our messages as etcd-io/raft traces them. What it does not trace (PreVote, reads, handing over) has no such form. */
+/**
+ * Converts the lab's messages to etcd-io/raft's trace format. etcd does not trace PreVote, reads or
+ * leadership transfer, so those have no equivalent.
+ */
 import type { LogIndex, Term } from '../../consensus/replica.ts';
 import type { TraceEvent } from '../model/events.ts';
 import { ETCD_NONE, etcdIdOf } from './etcd-words.ts';
@@ -10,7 +13,7 @@ interface Body {
   readonly [field: string]: unknown;
 }
 
-/** undefined: etcd does not trace such a message. */
+/** Converts a sent message. Returns undefined if etcd does not trace that type. */
 export function etcdMessage({ source, to, type, term, body }: Send): EtcdMessage | undefined {
   const from = etcdIdOf(source);
   const target = etcdIdOf(to);
@@ -37,7 +40,8 @@ export function etcdMessage({ source, to, type, term, body }: Send): EtcdMessage
         index,
         logTerm: natural(fields['prevLogTerm']),
         entries,
-        // A follower commits no further than the message reaches, and etcd's specification has the message say so.
+        // A follower commits only up to the last entry of the message, and etcd's specification expects the
+        // message to reflect that.
         commit: heartbeat ? commit : Math.min(commit, index + entries),
       });
     }
@@ -52,7 +56,8 @@ export function etcdMessage({ source, to, type, term, body }: Send): EtcdMessage
     }
     case 'InstallSnapshot': {
       const { offset, data, total, lastIndex } = fields;
-      // etcd sends a snapshot whole: the last chunk stands for it. Its index stands where others have their number of entries.
+      // etcd sends a snapshot in one message, so only the last chunk is converted. The snapshot index goes in
+      // the `entries` field.
       const isWhole = total === undefined || natural(offset) + natural(data) >= natural(total);
       return isWhole ? message('MsgSnap', { entries: natural(lastIndex) }) : undefined;
     }
@@ -65,7 +70,10 @@ export function etcdMessage({ source, to, type, term, body }: Send): EtcdMessage
   }
 }
 
-/** A candidate answers its own request, and a leader its own entries: what it has synced itself counts like any other's. */
+/**
+ * Builds a node's reply to itself. In etcd, a candidate answers its own vote request and a leader
+ * acknowledges its own entries, so its disk counts like any other.
+ */
 export function answerToItself(
   type: 'MsgVoteResp' | 'MsgAppResp',
   node: string,

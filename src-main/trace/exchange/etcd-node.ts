@@ -1,4 +1,6 @@
-/** One node of an etcd trace: what its lines say of it, told as what changed from line to line. */
+/**
+ * Tracks one node of an etcd trace, and derives events from the differences between its consecutive lines.
+ */
 import type { LogIndex, NodeId, Role, Term } from '../../consensus/replica.ts';
 import type { EventPayload } from '../model/events.ts';
 import type { LogRun } from '../model/state.ts';
@@ -7,25 +9,25 @@ import { EtcdMembers } from './etcd-members.ts';
 import { ETCD_NONE, ROLES_OF_ETCD, etcdIdOf, nodeOfEtcd, reasonOf } from './etcd-words.ts';
 import type { EtcdLine, EtcdMessage } from './etcd-words.ts';
 
-/** Entries of a leader's message, or the snapshot, that a node may have taken over since it received it. */
+/** Entries or a snapshot that the node received from a leader and may have stored since. */
 interface Offer {
-  /** The entry before the first, or that of the snapshot. */
+  /** The index before the first entry, or the index of the snapshot. */
   readonly after: LogIndex;
   readonly last: LogIndex;
   readonly runs: readonly LogRun[];
   readonly snapshotFrom?: NodeId;
 }
 
-/** The disk of a node when one of its answers left. */
+/** The contents of a node's disk when it sent a reply. */
 export interface Synced {
   readonly term: Term;
   readonly votedFor: NodeId | null;
   readonly lastIndex: LogIndex;
-  /** The number of times that its log had been cut by then. */
+  /** The number of times that the log had been truncated by then. */
   readonly cuts: number;
 }
 
-/** Offers that wait to be taken over; a leader has no more messages under way. */
+/** The limit on pending offers. A leader never has more messages in flight. */
 const OFFERS_MAX = 1_024;
 
 export class EtcdNode {
@@ -39,18 +41,21 @@ export class EtcdNode {
   readonly #members = new EtcdMembers();
   #votes = new Set<NodeId>();
   #offers: Offer[] = [];
-  /** The leader that sent it entries, before it has entered that term. */
+  /** The leader that last sent entries. The node may not have entered that term yet. */
   #ledBy: { term: Term; leader: NodeId } | undefined;
   #cuts = 0;
   #synced: Omit<Synced, 'cuts'> = { term: 0, votedFor: null, lastIndex: 0 };
-  /** As a leader it has heard from itself, so its own disk is told of. */
+  /** True if the leader has received its own acknowledgements, which show what is on its disk. */
   #hearsItself = false;
 
   constructor(id: NodeId) {
     this.id = id;
   }
 
-  /** The node begins again, and the file ends before it says with what: no less than was seen on its disk. */
+  /**
+   * Starts a node whose loaded state is missing from the file. Assumes at least what was known to be on its
+   * disk.
+   */
   startUnloaded(line: EtcdLine): EventPayload {
     const { term, votedFor } = this.#synced;
     if (line.log === 0) return this.start(line);
@@ -58,11 +63,12 @@ export class EtcdNode {
     return this.start({ ...line, state: { ...line.state, term, vote } });
   }
 
-  /** The node begins, or begins again, with what is on its disk. */
+  /** Starts or restarts the node with the state on its disk. */
   start(line: EtcdLine): EventPayload {
     const { log } = this;
     log.cut(line.log + 1);
-    // Entries that the node was taking over when it went down may be on its disk, or those that were in their place.
+    // For entries that the node was storing when it went down, the disk may hold either the new or the old
+    // versions.
     for (const { runs, snapshotFrom } of this.#offers)
       if (snapshotFrom === undefined) log.cut(log.firstMissing(runs) ?? Infinity);
     if (log.last < line.log) log.append(log.last + 1, line.log, UNKNOWN_TERM);
@@ -92,24 +98,30 @@ export class EtcdNode {
     };
   }
 
-  /** The disk before this message of the node leaves; undefined: the message does not wait for the disk. */
+  /**
+   * Returns what must be on disk before the node sends this message, or undefined if the message needs no
+   * sync.
+   */
   syncsBefore({ type, term, to, index, reject }: EtcdMessage): Synced | undefined {
     if (reject) return undefined;
     const cuts = this.#cuts;
-    // The line of a vote is written before the vote stands in its state.
+    // A vote is logged before it appears in the node's state.
     if (type === 'MsgVoteResp') return { term, votedFor: nodeOfEtcd(to), lastIndex: 0, cuts };
     const votedFor = term === this.term ? this.#votedFor : null;
     return type === 'MsgAppResp' ? { term, votedFor, lastIndex: index, cuts } : undefined;
   }
 
-  /** An answer of this node has arrived, so this was on its disk; undefined: that was known. */
+  /**
+   * Records the disk contents that a delivered reply proves. Returns an event, or undefined if they were
+   * already known.
+   */
   hasSynced({ term: answeredIn, votedFor: told, lastIndex, cuts }: Synced): EventPayload | undefined {
     const known = this.#synced;
-    // An answer of an earlier term may arrive late, and still tells of the log.
+    // A reply from an earlier term may arrive late, and still carries information about the log.
     const term = Math.max(answeredIn, known.term);
-    // An answer that left before the vote may arrive after it.
+    // A reply that was sent before the vote may arrive after it.
     const votedFor = (answeredIn < term ? null : told) ?? (term === known.term ? known.votedFor : null);
-    // An answer about entries that were replaced since says nothing of those that stand there now.
+    // A reply about entries that have since been replaced says nothing about the current ones.
     const answered = cuts === this.#cuts ? Math.min(lastIndex, this.log.last) : 0;
     const reached = Math.max(known.lastIndex, answered);
     if (term === known.term && votedFor === known.votedFor && reached === known.lastIndex) return undefined;
@@ -125,14 +137,14 @@ export class EtcdNode {
     };
   }
 
-  /** A message of its own has reached it. */
+  /** Records that the node received a message from itself. */
   hearsItself(): void {
     this.#hearsItself = true;
   }
 
-  /** A message with entries or a snapshot has reached it. `runs`: the terms of the entries. */
+  /** Records a received message with entries or a snapshot. `runs` gives the terms of the entries. */
   isOffered({ type, from, term, index, entries }: EtcdMessage, runs: readonly LogRun[]): void {
-    // A leader of an earlier term is not followed any more.
+    // Ignore a leader from an earlier term.
     if (term < this.term) return;
     const leader = nodeOfEtcd(from);
     this.#ledBy = { term, leader };
@@ -141,24 +153,24 @@ export class EtcdNode {
     if (this.#offers.length > OFFERS_MAX) this.#offers.shift();
   }
 
-  /** The leader whose messages reached it last. */
+  /** The leader whose message the node received most recently. */
   get follows(): NodeId | undefined {
     return this.#ledBy?.leader;
   }
 
-  /** A candidate hears of a vote; undefined: the answer is not of the term that it stands in. */
+  /** Counts a vote reply. Returns undefined unless the node is a candidate in that term. */
   tally(voter: NodeId, term: Term, granted: boolean): EventPayload | undefined {
     if (this.#role !== 'candidate' || term !== this.term) return undefined;
     if (granted) this.#votes.add(voter);
     return { kind: 'tally', term, voter, granted, votes: this.#votes.size, needed: this.#members.majority };
   }
 
-  /** Events for all that this line says and the one before did not. */
+  /** Returns events for everything that changed since the node's previous line. */
   changes(line: EtcdLine): EventPayload[] {
     const reason = reasonOf(line);
     const events: EventPayload[] = [];
     const { term, commit } = line.state;
-    // Entries that are new since the line before were created in the term that the node led until now.
+    // Entries added since the previous line were created in the term that the node has led so far.
     if (this.#role === 'leader' && (term === this.term || this.#offers.length === 0))
       this.#append(this.log.last + 1, line.log, this.term, events);
     if (term !== this.term) {
@@ -177,7 +189,8 @@ export class EtcdNode {
       });
     this.#votedFor = votedFor;
     events.push(...this.#members.changes(line));
-    // A candidate or leader rose with the log that the line shows; a follower changes its log after it fell back.
+    // A candidate or leader took its role with the log that the line shows. A follower changes its log after
+    // stepping down.
     if (line.role !== 'StateFollower') this.#changeLog(line, events);
     this.#changeRole(line, events);
     this.#changeLog(line, events);
@@ -190,7 +203,7 @@ export class EtcdNode {
     return events;
   }
 
-  /** The configuration of its last line, where no line came that shows it in force. */
+  /** Returns the events for a configuration that the last line announced but no later line confirmed. */
   end(): EventPayload[] {
     return this.#members.end(this.#commit);
   }
@@ -198,9 +211,9 @@ export class EtcdNode {
   #changeRole(line: EtcdLine, events: EventPayload[]): void {
     const { term } = line.state;
     const told = ROLES_OF_ETCD[line.role] ?? 'follower';
-    // etcd has no word for a follower that has no vote.
+    // etcd reports learners as followers.
     const role = told === 'follower' && !this.#members.votes(this.id) ? 'learner' : told;
-    // A candidate that stands again says so, though its role is the same.
+    // A candidate that starts another election gets a role event even though its role is unchanged.
     const again = line.name === 'BecomeCandidate' && role === 'candidate';
     if (role === this.#role && !again) return;
     events.push({ kind: 'role', from: this.#role, to: role, term, reason: reasonOf(line) });
@@ -212,7 +225,10 @@ export class EtcdNode {
     events.push({ kind: 'leader', term, leader: this.id });
   }
 
-  /** A leader that sends itself no answers is taken to have synced what it commits. */
+  /**
+   * Advances the commit index. A leader that sends itself no acknowledgements is assumed to have synced what
+   * it commits.
+   */
   #commitTo(commit: LogIndex, events: EventPayload[]): void {
     if (this.#role === 'leader' && !this.#hearsItself) {
       const { term } = this;
@@ -223,7 +239,7 @@ export class EtcdNode {
     this.#commit = commit;
   }
 
-  /** Takes over the offers that its answer, the length of its log or its commit index show to be taken. */
+  /** Applies the offers that the node's reply, log length or commit index shows it has stored. */
   #takeOver(line: EtcdLine, events: EventPayload[]): void {
     if (this.#offers.length === 0) return;
     const { log, msg, name } = line;
@@ -235,7 +251,7 @@ export class EtcdNode {
     }
     const upTo = Math.max(answer?.index ?? 0, log === this.log.last ? 0 : log);
     const commit = line.state.commit > this.#commit ? line.state.commit : 0;
-    // Entries are taken as far as they are committed, a snapshot as a whole.
+    // Entries count as stored once any of them is committed. A snapshot counts only when it is fully covered.
     const isTaken = ({ after, last, snapshotFrom }: Offer): boolean =>
       last <= upTo || (snapshotFrom === undefined ? after < commit : last <= commit);
     const taken = this.#offers.filter(isTaken);
@@ -260,12 +276,12 @@ export class EtcdNode {
       this.#append(Math.max(run.first, missing), Math.min(run.last, log), run.term, events);
   }
 
-  /** To the length that the line says, with the terms that messages told as far as they explain it. */
+  /** Adjusts the log to the length in the line, using the terms from messages where they are known. */
   #changeLog(line: EtcdLine, events: EventPayload[]): void {
     const { log } = line;
     this.#takeOver(line, events);
     this.#truncate(log + 1, reasonOf(line), events);
-    // No entry is of a later term than the node is in, and none of term 0.
+    // In term 1 every entry must have term 1, because no entry has term 0 or a term later than the node's.
     this.#append(this.log.last + 1, log, this.term === 1 ? 1 : UNKNOWN_TERM, events);
   }
 

@@ -1,6 +1,7 @@
 /**
- * The operations that etcd's robustness tests keep for Porcupine (`client-1/operations.json`): a request with its answer, and the moments of both.
- * Each becomes a transaction on registers, which hold the values of the keys; revisions only tell which value a condition speaks of.
+ * Reads the operations that etcd's robustness tests save for Porcupine (`client-1/operations.json`). Each
+ * record has a request, its response and both timestamps, and becomes a transaction on registers, one per
+ * key. Revisions are used only to find the value that a condition refers to.
  */
 import path from 'node:path';
 import { Keyword } from './edn.ts';
@@ -22,7 +23,7 @@ const WRITE = new Keyword('w');
 export interface TimedOp {
   readonly op: HistoryOp;
   readonly line: Line;
-  /** Names the operation among those of all files: the order is not that of the lines. */
+  /** Identifies the operation across all files, because operations are not returned in line order. */
   readonly id: string;
 }
 
@@ -32,7 +33,7 @@ interface Placed {
   readonly record: EtcdRecord;
 }
 
-/** What a request did to keys, or may have done, as steps of a transaction. */
+/** The certain or possible effect of a request on keys, as transaction steps. */
 interface Deed {
   readonly asked: readonly Edn[];
   readonly gave: readonly Edn[];
@@ -40,9 +41,9 @@ interface Deed {
 }
 
 /**
- * In the order of time; what happens at one moment begins before anything ends.
+ * Yields invocations and returns in time order. At equal times, invocations come first.
  *
- * @throws ExchangeRefused that names file, line and field
+ * @throws ExchangeRefused with the file, line and field at fault.
  */
 export function* readEtcdOperations(
   files: readonly string[],
@@ -88,7 +89,10 @@ export function* readEtcdOperations(
   yield* told;
 }
 
-/** What one client read, another may have put, and each has a file of its own. */
+/**
+ * Rejects a single file that reads values it never wrote. Each client has its own file, so another client
+ * probably wrote them.
+ */
 function demandWhole(placed: readonly Placed[], store: KnownStore): void {
   for (const { file, line, record } of placed)
     for (const { key, value } of answersOf(record))
@@ -98,12 +102,12 @@ function demandWhole(placed: readonly Placed[], store: KnownStore): void {
         );
 }
 
-/** What all requests together tell of the keys. */
+/** The keys, values and leases that appear in all requests. */
 class KnownStore {
   readonly #keys: readonly string[];
   readonly #put = new Set<string>();
   readonly #atRevision = new Map<string, string>();
-  /** Lease -> keys that were ever put with it. */
+  /** For each lease, all keys that were ever written with it. */
   readonly #leased = new Map<number, Set<string>>();
 
   constructor(records: readonly EtcdRecord[]) {
@@ -128,7 +132,10 @@ class KnownStore {
     return this.#put.has(placeOf(key, value));
   }
 
-  /** The first is the request itself; the others are what may have come of it besides, each by itself. */
+  /**
+   * Returns the effects of a record. The first is the request itself, and the others are independent possible
+   * effects.
+   */
   deedsOf({ request, answer }: EtcdRecord): readonly Deed[] {
     const { range, txn, revokes } = request;
     const isCertain = answer.error === '' && !answer.isRefused && !answer.isLost;
@@ -154,7 +161,7 @@ class KnownStore {
         : [one, { asked: second, gave: second, isCertain: false }];
     }
     const nothing = { asked: [], gave: [], isCertain };
-    // Nobody says which keys still had the lease.
+    // The record does not say which keys were still attached to the lease.
     const freed = answer.isRefused ? [] : [...(this.#leased.get(revokes ?? 0) ?? [])];
     return [nothing, ...freed.map((key) => perhaps([WRITE, key, null]))];
   }
@@ -165,7 +172,9 @@ class KnownStore {
     return range === undefined ? [] : this.#readsOf(range, result);
   }
 
-  /** Keys that are there and those that are not, as far as the answer goes. */
+  /**
+   * Converts a range read to reads of both present and absent keys, up to where the response was truncated.
+   */
   #readsOf({ start, end, revision }: KeyRange, answer: RangeAnswer | undefined): readonly Edn[] {
     if (revision > 0) return [];
     const found = new Map(answer?.found.map(({ key, value }) => [key, value]));
@@ -180,7 +189,7 @@ class KnownStore {
     return keys.map((key) => [READ, key, found.get(key) ?? null]);
   }
 
-  /** A condition that was met says what stood there, if it is known what was put at that revision. */
+  /** Converts a satisfied condition to a read, if the value written at that revision is known. */
   #foundBy({ key, revision, version }: EtcdCondition): readonly Edn[] {
     if (revision === 0) return version === 0 ? [[READ, key, null]] : [];
     const value = this.#atRevision.get(placeOf(key, String(revision)));

@@ -1,17 +1,21 @@
-/** One operation in the list that etcd's robustness tests write, checked: a request, its answer, and the moments of both. */
+/**
+ * Parses and validates one record from etcd's robustness tests: a request, its response and both timestamps.
+ */
 import { z } from 'zod';
 import { parseJsonLine, refused } from './json-line.ts';
 import type { Line } from './lines.ts';
 
 export interface KeyRange {
   readonly start: string;
-  /** The first key behind the range; empty: the key alone. */
+  /** The exclusive end of the range. Empty for a single key. */
   readonly end: string;
-  /** 0: as the store is now. */
+  /** The revision to read at, or 0 for the current one. */
   readonly revision: number;
 }
 
-/** The key was changed last at this revision, or so many times; both 0: it is not there. */
+/**
+ * Requires the key to have this modification revision or this version. If both are 0, the key must not exist.
+ */
 export interface EtcdCondition {
   readonly key: string;
   readonly revision: number;
@@ -26,7 +30,7 @@ export interface TxnStep {
 
 export interface RangeAnswer {
   readonly found: readonly { readonly key: string; readonly value: string }[];
-  /** Keys that there are; a limit may have left some of them out. */
+  /** The total number of matching keys. `found` may have fewer if the request had a limit. */
   readonly count: number;
 }
 
@@ -44,15 +48,15 @@ export interface EtcdRecord {
           readonly onFailure: readonly TxnStep[];
         }
       | undefined;
-    /** The lease that it takes back. */
+    /** The id of the lease that the request revokes. */
     readonly revokes: number | undefined;
   };
   readonly answer: {
-    /** What went wrong; nobody knows then what came of the request. */
+    /** The error message, if any. Unless `isRefused` is set, the outcome is then unknown. */
     readonly error: string;
-    /** The server would not do it. */
+    /** True if the server rejected the request. */
     readonly isRefused: boolean;
-    /** The request was carried out, and its answer is not known. */
+    /** True if the request was executed but its response is unknown. */
     readonly isLost: boolean;
     readonly revision: number;
     readonly range: RangeAnswer | undefined;
@@ -125,7 +129,7 @@ const recordSchema = z.object({
 });
 const clientSchema = z.number().int().min(0).max(Number.MAX_SAFE_INTEGER);
 
-/** @throws ExchangeRefused that names line and field */
+/** @throws ExchangeRefused with the line and field at fault. */
 export function readRecord(file: string, line: Line, remedy: string): EtcdRecord {
   const fields = parseJsonLine(file, line, remedy);
   const read = recordSchema.safeParse(fields);
@@ -171,14 +175,17 @@ export function readRecord(file: string, line: Line, remedy: string): EtcdRecord
   };
 }
 
-/** The values that its answer gives, but for those of an old revision. */
+/** Returns the key-value pairs in the response, except for reads at an old revision. */
 export function answersOf({ request, answer }: EtcdRecord): RangeAnswer['found'] {
   const ranges =
     (request.range?.revision ?? 0) > 0 ? [] : [answer.range ?? [], answer.txn?.results ?? []].flat();
   return ranges.flatMap(({ found }) => found);
 }
 
-/** Answers hold a hash in place of a long value, and some requests hold the value itself. */
+/**
+ * Normalises a value. Responses replace a long value with its hash, while some requests contain the value
+ * itself.
+ */
 function asValue(value: string, hash: number): string {
   const bytes = new TextEncoder().encode(value);
   if (hash === 0 && bytes.length < HASHED_BYTES_MIN) return value;
@@ -187,7 +194,7 @@ function asValue(value: string, hash: number): string {
 
 const HASHED_BYTES_MIN = 20;
 
-/** FNV-1a with 32 bits. */
+/** Computes the 32-bit FNV-1a hash. */
 function fnv1a(bytes: Uint8Array): number {
   let hash = 0x811c9dc5;
   for (const byte of bytes) hash = Math.imul(hash ^ byte, 0x01000193);

@@ -1,6 +1,6 @@
 /**
- * The words of etcd-io/raft's traces (`state_trace.go`, built with the tag `with_tla`) and ours for them. A node is a number there
- * and `n` with the number here.
+ * The types and names in etcd-io/raft's traces (`state_trace.go`, built with the `with_tla` tag), and their
+ * equivalents in the lab. etcd's node 1 is the lab's `n1`.
  */
 import type { LogIndex, NodeId, Role } from '../../consensus/replica.ts';
 import type { LogRun } from '../model/state.ts';
@@ -8,7 +8,7 @@ import { UNKNOWN_TERM } from './etcd-log.ts';
 
 export const ETCD_NONE = '0';
 
-/** Role here -> there. A learner is a follower that does not vote. */
+/** Maps the lab's roles to etcd's. A learner is a follower that does not vote. */
 export const ETCD_ROLES: Readonly<Record<Role, string>> = {
   follower: 'StateFollower',
   learner: 'StateFollower',
@@ -25,7 +25,7 @@ export const ROLES_OF_ETCD: Readonly<Record<string, Role>> = {
   StateLeader: 'leader',
 };
 
-/** The message as it stands in a line. */
+/** A message as it appears in a trace line. */
 export interface EtcdMessage {
   readonly type: string;
   readonly term: number;
@@ -38,11 +38,11 @@ export interface EtcdMessage {
   readonly vote: string;
   readonly reject: boolean;
   readonly rejectHint: number;
-  /** The term of all its entries, where somebody says so; etcd does not. */
+  /** The term of all entries in the message. Other tools may record it, but etcd does not. */
   readonly entriesTerm?: number;
 }
 
-/** Voters, and those of the configuration that a joint one leaves. */
+/** The voters, and the outgoing voters of a joint configuration. */
 export type EtcdConf = readonly [readonly string[], readonly string[]];
 
 export interface EtcdLine {
@@ -54,28 +54,28 @@ export interface EtcdLine {
   readonly conf: EtcdConf;
   readonly msg?: EtcdMessage | undefined;
   readonly prop?: Readonly<Record<string, unknown>> | undefined;
-  /** Where the line is one of another tool, in etcd's words. */
+  /** Set if the line was translated from another tool's trace. */
   readonly other?: OtherTool;
 }
 
-/** What etcd has no words for. */
+/** Information from another tool's trace that etcd's format cannot express. */
 export interface OtherTool {
-  /** What the tool calls that which happened. */
+  /** The tool's own name for the event. */
   readonly said: string;
-  /** Who has the node's vote in its term, as far as that is known. */
+  /** The node that this node voted for in its current term, if known. */
   readonly votedFor: string | undefined;
-  /** Nodes that the line speaks of: they run by then. */
+  /** The nodes that the line mentions, which must have started by then. */
   readonly names: readonly string[];
-  /** The entry that holds the configuration in `prop.adopted`. */
+  /** The index of the entry that holds the configuration in `prop.adopted`. */
   readonly adoptedAt: number;
 }
 
-/** Why something happened, as far as its line tells. */
+/** Returns the event name of a line, for use as the reason of derived events. */
 export function reasonOf({ name, other }: EtcdLine): string {
   return other?.said ?? name;
 }
 
-/** `Bootstrap` and `Advance` were told by one version only. */
+/** The valid event names. Only one etcd version logs `Bootstrap` and `Advance`. */
 export const ETCD_EVENTS: ReadonlySet<string> = new Set([
   'InitState',
   'Bootstrap',
@@ -100,7 +100,7 @@ export const ETCD_EVENTS: ReadonlySet<string> = new Set([
   'ReceiveSnapshot',
 ]);
 
-/** Change of a member there -> here. */
+/** Maps etcd's membership changes to the lab's. */
 export const CHANGES_OF_ETCD: Readonly<Record<string, 'add-voter' | 'add-learner' | 'remove'>> = {
   AddNewServer: 'add-voter',
   AddLearner: 'add-learner',
@@ -111,14 +111,15 @@ export function nodeOfEtcd(id: string): NodeId {
   return `n${id}`;
 }
 
-/** undefined for a process that is no node of a number. */
+/** Returns etcd's id for a node, or undefined if its name is not `n` followed by a number. */
 export function etcdIdOf(node: NodeId): string | undefined {
   return /^n([1-9]\d*)$/.exec(node)?.[1];
 }
 
 /**
- * Type and body in our words; a message that etcd knows and we do not keeps its name.
- * @param runs the terms of its entries, as the sender has them
+ * Converts a message to the lab's type and body. A type that the lab does not have keeps its etcd name.
+ *
+ * @param runs The terms of its entries in the sender's log.
  */
 export function messageOfEtcd(message: EtcdMessage, runs: readonly LogRun[]): { type: string; body: object } {
   const { type, entries, logTerm, index, commit, reject, rejectHint } = message;
@@ -146,7 +147,7 @@ export function messageOfEtcd(message: EtcdMessage, runs: readonly LogRun[]): { 
         body: {
           etcd: type,
           success: !reject,
-          // A heartbeat's answer says nothing of the log.
+          // A heartbeat response carries no information about the log.
           prevLogIndex: type === 'MsgHeartbeatResp' || reject ? index : index - 1,
           matchIndex,
           ...refusal,
@@ -165,7 +166,7 @@ export function messageOfEtcd(message: EtcdMessage, runs: readonly LogRun[]): { 
         type: type === 'MsgVoteResp' ? 'RequestVoteReply' : 'PreVoteReply',
         body: { etcd: type, granted: !reject },
       };
-    // The index of the snapshot stands where others have their number of entries.
+    // etcd puts the snapshot index in the `entries` field.
     case 'MsgSnap':
       return { type: 'InstallSnapshot', body: { etcd: type, lastIndex: entries } };
     case 'MsgTimeoutNow':
