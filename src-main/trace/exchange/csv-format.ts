@@ -26,7 +26,7 @@ export function tableNames(): string[] {
 export function csvWriter(table = 'event'): Writer {
   const names = tableNames();
   if (!names.includes(table))
-    throw new ExchangeRefused(`A trace has no table "${table}"; it has ${names.join(', ')}.`);
+    throw new ExchangeRefused(`Unknown table "${table}". Available tables: ${names.join(', ')}.`);
   return table === 'event' ? writeEvents : (from, output) => writeTable(from, table, output);
 }
 

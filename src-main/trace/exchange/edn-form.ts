@@ -15,11 +15,11 @@ const STEPS: ReadonlySet<string> = new Set(['r', 'w', 'read', 'write', 'append']
  */
 export const edn: Form = {
   flaw(text) {
-    if (typeof text !== 'string' || text.length > TEXT_LENGTH_MAX) return 'must be a text';
+    if (typeof text !== 'string' || text.length > TEXT_LENGTH_MAX) return 'must be a string';
     try {
-      return readEdn(text).end === text.length ? undefined : 'must be one value of EDN';
+      return readEdn(text).end === text.length ? undefined : 'must be a single EDN value';
     } catch {
-      return 'must be a value of EDN';
+      return 'must be valid EDN';
     }
   },
   redacted: (text, redaction) => writeEdn(redacted(readEdn(text as string).value, redaction)),

@@ -71,12 +71,13 @@ class EdnReader {
   }
 
   value(depth: number): Edn {
-    if (depth > DEPTH_MAX) throw new EdnError(`it is nested more than ${DEPTH_MAX} levels deep`, this.at);
+    if (depth > DEPTH_MAX)
+      throw new EdnError(`the value is nested more than ${DEPTH_MAX} levels deep`, this.at);
     this.#skipSpace();
     const character = this.#text[this.at];
     switch (character) {
       case undefined:
-        throw new EdnError('it ends in the middle of a value', this.at);
+        throw new EdnError('the text ends in the middle of a value', this.at);
       case '(':
         return this.#items(')', depth);
       case '[':
@@ -92,7 +93,7 @@ class EdnReader {
       case ')':
       case ']':
       case '}':
-        throw new EdnError(`a ${character} closes nothing`, this.at);
+        throw new EdnError(`unmatched ${character}`, this.at);
       default:
         return atomOf(this.#atom());
     }
@@ -111,7 +112,7 @@ class EdnReader {
     while (!this.#closes('}')) {
       const key = this.value(depth + 1);
       const name = key instanceof Keyword ? key.name : canonicalEdn(key);
-      if (this.#closes('}')) throw new EdnError(`a map has the key ${name} and no value`, this.at);
+      if (this.#closes('}')) throw new EdnError(`the map key ${name} has no value`, this.at);
       map.set(name, this.value(depth + 1));
     }
     return map;
@@ -169,7 +170,7 @@ class EdnReader {
 
   #atom(): string {
     const atom = this.#atomFrom(this.at);
-    if (atom === '') throw new EdnError(`${this.#text.charAt(this.at)} begins no value`, this.at);
+    if (atom === '') throw new EdnError(`unexpected character ${this.#text.charAt(this.at)}`, this.at);
     return atom;
   }
 

@@ -20,20 +20,20 @@ import { ExchangeRefused } from './output-file.ts';
 import { SourceClock } from './source-clock.ts';
 import type { ExternalFormat } from '../model/format-coverage.ts';
 
-const ETCD_REMEDY = 'Record the trace again with a TraceLogger that writes one event a line.';
+const ETCD_REMEDY = 'Record the trace again with a TraceLogger that writes one event per line.';
 const LINE_BYTES_MAX = 4 * 1024 * 1024;
 /** The limit on messages that were sent but not yet received. Beyond it, the oldest are treated as lost. */
 const UNDER_WAY_MAX = 500_000;
 
 const ETCD: Source = {
   format: 'etcd-ndjson',
-  what: 'event of etcd-io/raft',
+  what: 'etcd-io/raft event',
   remedy: ETCD_REMEDY,
   unknown: [
     'clients',
-    'hashes of the log',
-    'what was applied',
-    'bodies of entries',
+    'log hashes',
+    'applied entries',
+    'entry contents',
     'learners',
     'processes',
     'bytes sent',
@@ -120,11 +120,13 @@ export class EtcdImport {
 
   finish(): ImportedRun {
     const { format, what, remedy, unknown, workedOut } = this.#source;
-    if (this.#lines === 0) throw new ExchangeRefused(`${this.#job.file} holds no ${what}. ${remedy}`);
+    if (this.#lines === 0) throw new ExchangeRefused(`${this.#job.file} contains no ${what}s. ${remedy}`);
     for (const [id, { line, tell }] of this.#starting) tell(this.#nodeOf(id).startUnloaded(line));
     for (const [id, node] of this.#nodes) this.#recordAll(id, node.end());
     this.#job.spools.close();
-    const times = this.#clock.timed ? 'as the lines say' : 'none: the lines carry none, and stand 1 ms apart';
+    const times = this.#clock.timed
+      ? 'taken from the lines'
+      : 'none: the lines have no timestamps, so they are placed 1 ms apart';
     const header = importedHeader(this.#job, {
       format,
       protocol: 'raft',

@@ -5,7 +5,7 @@ import type { EtcdLine } from './etcd-words.ts';
 import { refused } from './json-line.ts';
 import type { Fields } from './json-line.ts';
 
-const node = z.string().regex(/^\d{1,20}$/, 'must be the number of a node, as a text');
+const node = z.string().regex(/^\d{1,20}$/, 'must be a node number in a string');
 const natural = z.number().int().min(0).max(Number.MAX_SAFE_INTEGER);
 const members = z.array(node).max(1_000);
 
@@ -13,7 +13,7 @@ const lineSchema = z.object({
   name: z
     .string()
     .max(64)
-    .refine((name) => ETCD_EVENTS.has(name), 'must be the name of an event of etcd-io/raft'),
+    .refine((name) => ETCD_EVENTS.has(name), 'must be the name of an etcd-io/raft event'),
   nid: node,
   state: z.object({ term: natural, vote: node, commit: natural }),
   role: z.enum(['StateFollower', 'StatePreCandidate', 'StateCandidate', 'StateLeader']),
@@ -21,7 +21,7 @@ const lineSchema = z.object({
   conf: z.tuple([members, members]),
   msg: z
     .object({
-      type: z.string().regex(/^[A-Za-z]{1,40}$/, 'must be the type of a message'),
+      type: z.string().regex(/^[A-Za-z]{1,40}$/, 'must be a message type'),
       term: natural,
       from: node,
       to: node,
@@ -51,7 +51,7 @@ export function readEtcdLine(file: string, number: number, fields: Fields): Etcd
   throw refused(
     file,
     number,
-    `${field} is not as in a trace of etcd-io/raft: ${issue?.message ?? 'it is of another form'}`,
-    'The format is that of state_trace.go; leave out lines that are not events.',
+    `${field} is not valid in an etcd-io/raft trace: ${issue?.message ?? 'unexpected format'}`,
+    'The expected format is that of state_trace.go. Remove lines that are not events.',
   );
 }

@@ -185,7 +185,7 @@ export class EtcdNode {
         kind: 'vote',
         term,
         candidate: votedFor,
-        reason: line.other !== undefined && votedFor === this.id ? `worked out from ${reason}` : reason,
+        reason: line.other !== undefined && votedFor === this.id ? `inferred from ${reason}` : reason,
       });
     this.#votedFor = votedFor;
     events.push(...this.#members.changes(line));

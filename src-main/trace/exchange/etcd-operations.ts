@@ -16,7 +16,7 @@ import { ExchangeRefused } from './output-file.ts';
 
 const RECORDS_MAX = 2_000_000;
 const REMEDY =
-  'Name the operations.json of a report of etcd’s robustness tests, or the folder with those of all clients.';
+  'Specify an operations.json from an etcd robustness test report, or the folder that contains those of all clients.';
 const READ = new Keyword('r');
 const WRITE = new Keyword('w');
 
@@ -54,7 +54,12 @@ export function* readEtcdOperations(
     for (const line of jsonRecords(file, linesOf(file), REMEDY)) {
       placed.push({ file, line: { number: line.number, text: '' }, record: readRecord(file, line, REMEDY) });
       if (placed.length > RECORDS_MAX)
-        throw refused(file, line.number, `is one of more than ${RECORDS_MAX} operations`, 'Cut the history.');
+        throw refused(
+          file,
+          line.number,
+          `the history has more than ${RECORDS_MAX} operations`,
+          'Shorten the history.',
+        );
     }
   const store = new KnownStore(placed.map(({ record }) => record));
   if (files.length === 1) demandWhole(placed, store);
@@ -98,7 +103,7 @@ function demandWhole(placed: readonly Placed[], store: KnownStore): void {
     for (const { key, value } of answersOf(record))
       if (!store.isPut(key, value))
         throw new ExchangeRefused(
-          `${file}, line ${line.number}: reads ${value} from ${key}, which nobody in this file has put there: other clients have files of their own. Name the folder that holds client-1, client-2 and so on.`,
+          `${file}, line ${line.number}: the operation reads ${value} from ${key}, but no operation in this file wrote that value. Other clients have their own files, so specify the folder that contains client-1, client-2 and so on.`,
         );
 }
 

@@ -139,12 +139,17 @@ export function readRecord(file: string, line: Line, remedy: string): EtcdRecord
     throw refused(
       file,
       line.number,
-      `${issue?.path.join('.') || 'ClientId'} is not as etcd’s robustness tests write it: ${issue?.message ?? 'it is of another form'}`,
+      `${issue?.path.join('.') || 'ClientId'} does not match the format of etcd’s robustness tests: ${issue?.message ?? 'unexpected format'}`,
       remedy,
     );
   const { Input, Output, Call: callNs, Return: returnNs } = read.data;
   if (returnNs < callNs)
-    throw refused(file, line.number, `returns at ${returnNs} ns, before its call at ${callNs} ns`, remedy);
+    throw refused(
+      file,
+      line.number,
+      `the operation returns at ${returnNs} ns, before it was called at ${callNs} ns`,
+      remedy,
+    );
   const { Type: type, Range: range, Txn, LeaseRevoke } = Input;
   return {
     client: client.data,
