@@ -1,4 +1,6 @@
-/** The form of every field of every kind of event. The compiler misses a kind or a field that is not here. */
+/**
+ * The schema of every field of every event kind. The compiler reports any kind or field that is missing here.
+ */
 import { REASON_CODES } from '../../consensus/reasons.ts';
 import type { EventKind, EventPayload } from '../model/events.ts';
 import { edn } from './edn-form.ts';

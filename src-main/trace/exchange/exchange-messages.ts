@@ -1,48 +1,48 @@
-/** What the lab and the process that exports and imports say to each other over IPC (`serialization: 'advanced'`). */
+/** The IPC messages between the lab and the import/export process (`serialization: 'advanced'`). */
 import type { ExportFormat, ImportFormat } from '../model/exchange-formats.ts';
 
 export interface ExportOptions {
   readonly traceFile: string;
-  /** It was recorded elsewhere, and nothing in it is believed. */
+  /** True for an external trace, whose contents are not trusted. */
   readonly foreign?: boolean;
   readonly format: ExportFormat;
-  /** What the run is called by now, where that is not the name that it was recorded with. */
+  /** The run's current title, if it was renamed after recording. */
   readonly title?: string;
-  /** For `csv`. */
+  /** The table to export, for `csv`. */
   readonly table?: string;
   readonly redact: boolean;
-  /** `-`: standard output. */
+  /** The output file, or `-` for standard output. */
   readonly out: string;
-  /** Beside `out`: where it grows until it is whole. */
+  /** A temporary path next to `out`, used until the file is complete. */
   readonly part: string;
   readonly force: boolean;
-  /** The id of the run in a redacted export. */
+  /** The run id to use in a redacted export. */
   readonly freshId: string;
 }
 
 export interface ImportedFile {
   readonly file: string;
-  /** What the file is called, where it lies under another name. */
+  /** The file's original name, if it is stored under a different one. */
   readonly name?: string;
 }
 
 export interface ImportOptions extends ImportedFile {
-  /** The logs of the other servers, for `server-logs`; no other format takes several files. */
+  /** The logs of the other servers, for `server-logs`. No other format accepts several files. */
   readonly more?: readonly ImportedFile[];
   readonly format: ImportFormat | 'auto';
   readonly out: string;
-  /** Beside `out`: where it grows until it is whole. */
+  /** A temporary path next to `out`, used until the file is complete. */
   readonly part: string;
   readonly force: boolean;
-  /** The id for a run that has none. */
+  /** The run id to use if the file has none. */
   readonly freshId: string;
   readonly labVersion: string;
-  /** ISO 8601. */
+  /** The current time, in ISO 8601 format. */
   readonly now: string;
 }
 
 export interface Progress {
-  /** Reading counts bytes of the file, the others count events. */
+  /** The `reading` phase counts bytes of the file, and the other phases count events. */
   readonly phase: 'reading' | 'recording' | 'writing';
   readonly done: number;
   readonly total: number;
@@ -54,7 +54,7 @@ export interface ExportOutcome {
 }
 
 export interface ImportOutcome {
-  /** What is to be known of the run: what it lacks, and what was worked out. */
+  /** Notes for the user about what the run lacks and what was inferred. */
   readonly notes?: readonly string[];
   readonly runId: string;
   readonly format: ImportFormat;
@@ -71,11 +71,11 @@ export type FromExchange =
   | { readonly kind: 'progress'; readonly progress: Progress }
   | { readonly kind: 'exported'; readonly outcome: ExportOutcome }
   | { readonly kind: 'imported'; readonly outcome: ImportOutcome }
-  /** `usage`: the file or what was asked is at fault, not the machine. */
+  /** `usage` is true if the input or the request is at fault, rather than the machine. */
   | {
       readonly kind: 'failed';
       readonly error: string;
       readonly usage: boolean;
-      /** Several files were given, and each would be a run of its own. */
+      /** True if several files were given and each would be a separate run. */
       readonly isApart: boolean;
     };

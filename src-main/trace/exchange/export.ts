@@ -1,4 +1,4 @@
-/** Writes a trace in another format. Reads it row by row, and writes as it reads, so that traces of any length can be exported. */
+/** Exports a trace to another format. It streams row by row, so traces of any length can be exported. */
 import { CSV_MARK } from '../model/csv.ts';
 import { protocolName } from '../model/protocols.ts';
 import { TraceRefused } from '../reader/trace-refused.ts';
@@ -37,7 +37,7 @@ const WRITERS: Record<Exclude<TextFormat, 'csv'>, Writer> = {
   'jepsen-log': writeHistoryLog,
 };
 
-/** What reads them needs all that happened. */
+/** The formats whose consumers need the complete run. */
 const WHOLE_ONLY: ReadonlySet<TextFormat> = new Set<TextFormat>([
   'ndjson',
   'etcd-ndjson',
@@ -45,7 +45,9 @@ const WHOLE_ONLY: ReadonlySet<TextFormat> = new Set<TextFormat>([
   'jepsen-log',
 ]);
 
-/** @throws ExchangeRefused or TraceRefused with a sentence for the user; nothing is left behind then */
+/**
+ * @throws ExchangeRefused or TraceRefused with a message for the user. No partial output file is left behind.
+ */
 export function exportTrace(
   options: ExportOptions & { readonly format: TextFormat },
   progress: (at: Progress) => void,
@@ -57,7 +59,7 @@ export function exportTrace(
   }
   const trace = new TraceConnection(traceFile, { foreign });
   try {
-    // One transaction, so that what is still being recorded is exported as of one moment.
+    // Use one transaction, so that a trace that is still being recorded is exported as a consistent snapshot.
     return trace.database.transaction(() => {
       if (WHOLE_ONLY.has(format) && forgottenToNs(trace.database) > 0)
         throw new ExchangeRefused(
@@ -73,7 +75,7 @@ export function exportTrace(
       const from = traceSource(trace, redaction, { redactedId: freshId, title }, (done, total) =>
         progress({ phase: 'writing', done, total }),
       );
-      // What goes on to another program needs no mark, and what is redacted is ASCII but for the names of nodes.
+      // Piped output needs no byte order mark, and redacted output is ASCII except for node names.
       const isMarked = format === 'csv' && out !== '-' && !redact && needsMark(trace, table);
       const work = (output: Output): Output => {
         if (isMarked) output.write(CSV_MARK);

@@ -1,4 +1,4 @@
-/** What every export works on: the events of a trace in their order, the header of its run, and what was noted about it. */
+/** The input of every export: a trace's events in order, its run header and its annotations. */
 import type { NodeId } from '../../consensus/replica.ts';
 import type { TraceEvent } from '../model/events.ts';
 import type { TraceInfo, TraceStatus } from '../model/queries.ts';
@@ -19,16 +19,19 @@ export interface TraceSource {
   /** Every node that took part at any time. */
   readonly nodes: readonly NodeId[];
   readonly redaction: Redaction | undefined;
-  /** In order, redacted where that was asked for. */
+  /** Yields the events in order, redacted if requested. */
   events(): Generator<TraceEvent>;
 }
 
-/** Writes one format. */
+/** A function that writes a trace in one format. */
 export type Writer = (source: TraceSource, output: Output) => void;
 
 const PROGRESS_EVENTS = 20_000;
 
-/** `redactedId`: the id of the run in a redacted export. `title`: what it is called by now, if not as it was recorded. */
+/**
+ * Creates the input for an export. `redactedId` is the run id for a redacted export. `title` is the run's
+ * current title, if it was renamed.
+ */
 export function traceSource(
   trace: TraceConnection,
   redaction: Redaction | undefined,
@@ -72,7 +75,7 @@ export function traceSource(
   };
 }
 
-/** The reason that a closed trace was closed with; for another the one that can be seen. */
+/** Returns the stored status reason of a closed trace, or the derived one if the trace was never closed. */
 function reasonOf(trace: TraceConnection, known: TraceInfo): string | null {
   const stored = trace.statement('SELECT status, status_reason AS reason FROM run').get() as {
     status: TraceStatus;

@@ -1,4 +1,4 @@
-/** Faults of a trace in the words of Jepsen's nemesis. */
+/** Translates the faults of a trace to operations of Jepsen's nemesis. */
 import type { TraceEvent } from '../model/events.ts';
 import type { Edn } from './edn.ts';
 
@@ -7,16 +7,19 @@ type Started = Extract<FaultEvent, { kind: 'fault-started' }>;
 
 interface Deed {
   readonly f: string;
-  /** Nodes, or links as `n1>n2`. */
+  /** The affected nodes, or links such as `n1>n2`. */
   readonly value: Edn;
-  /** The id of the fault, so that its end is known, and its parameters: Jepsen has no words for them. */
+  /**
+   * Extra fields that Jepsen has no equivalent for: the fault's id, which pairs its start and end, and its
+   * parameters.
+   */
   readonly more: readonly (readonly [string, Edn])[];
 }
 
 export class FaultWords {
   readonly #lasting = new Map<string, Started>();
 
-  /** undefined for the end of a fault that never began. */
+  /** Translates a fault event. Returns undefined for the end of a fault that never started. */
   of(event: FaultEvent): Deed | undefined {
     const { fault } = event;
     const started = event.kind === 'fault-started' ? event : this.#lasting.get(fault);
@@ -35,7 +38,10 @@ export class FaultWords {
   }
 }
 
-/** `kill` and `pause`, also of one kind of process, as `kill-kv`, are verbs of their own. */
+/**
+ * Matches fault types that are already verbs and need no `start-` prefix: `kill`, `pause`, and variants such
+ * as `kill-kv`.
+ */
 const VERB = /^(kill|pause)(?=-|$)/;
 
 function beginningOf(type: string): string {

@@ -1,4 +1,4 @@
-/** Histories in EDN. */
+/** Reads histories in EDN. */
 import { EdnError, readEdn } from './edn.ts';
 import type { Edn } from './edn.ts';
 import type { HistoryOp } from './history-line.ts';
@@ -10,10 +10,13 @@ import { ExchangeRefused } from './output-file.ts';
 
 const REMEDY = 'A history has a map like {:process 0, :type :invoke, :f :read, :value nil} on each line.';
 const EDN: Notation = { word: (name) => `:${name}`, remedy: REMEDY };
-/** What is not closed after so many lines is a mistake. */
+/** A map that is still open after this many lines is treated as an error. */
 const MAP_LINES_MAX = 64;
 
-/** What is written is no EDN. Unfinished: the text ends in the middle of a value, which may go on with the next line. */
+/**
+ * Invalid EDN. `isUnfinished` means that the text ends in the middle of a value, which may continue on the
+ * next line.
+ */
 class NoEdn extends ExchangeRefused {
   readonly isUnfinished: boolean;
 
@@ -24,9 +27,9 @@ class NoEdn extends ExchangeRefused {
 }
 
 /**
- * The operations of a file in EDN, each with the line on which it begins: a map may go on for several.
+ * Yields the operations of an EDN file, each with the line on which it starts. A map may span several lines.
  *
- * @throws ExchangeRefused that names line and column
+ * @throws ExchangeRefused with the line and column at fault.
  */
 export function* readEdnOps(
   file: string,
@@ -48,7 +51,9 @@ export function* readEdnOps(
   if (begun !== undefined) throw begun.error;
 }
 
-/** Empty for what only opens or closes the vector around a history. */
+/**
+ * Parses the operations on a line. Returns none for a line that only opens or closes the enclosing vector.
+ */
 function readEdnLine(file: string, line: Line, clock: HistoryClock): HistoryOp[] {
   const { text } = line;
   const ops: HistoryOp[] = [];
@@ -71,7 +76,7 @@ function readEdnLine(file: string, line: Line, clock: HistoryClock): HistoryOp[]
   }
 }
 
-/** With the column, where the text is to blame. */
+/** Converts an {@link EdnError} to an error with the line and column. Returns other errors unchanged. */
 export function badEdn(
   file: string,
   { number }: Line,

@@ -1,13 +1,14 @@
 /**
- * Finds the faults in what the nemesis of a history says. The nemesis says everything twice, when it is asked and when it has done it, and only then
- * tells which nodes it chose. The pairs are those of Jepsen's `nemesis` and `nemesis.combined`.
+ * Derives faults from the nemesis operations of a history. The nemesis logs each action twice, when it is
+ * requested and when it is done, and only the second entry names the chosen nodes. The start/stop pairs are
+ * those of Jepsen's `nemesis` and `nemesis.combined`.
  */
 import { EdnSet, keyOf, Keyword, Numeral } from './edn.ts';
 import type { Edn } from './edn.ts';
 import { plain } from './history-line.ts';
 import type { HistoryOp } from './history-line.ts';
 
-/** An operation of the nemesis, and how many of the history come before it. */
+/** A nemesis operation and its position in the history. */
 export interface NemesisOp {
   readonly op: HistoryOp;
   readonly at: number;
@@ -23,7 +24,7 @@ export type FaultMoment =
     }
   | { readonly kind: 'fault-ended'; readonly fault: string };
 
-/** An order to the nemesis, and its word that it was carried out. */
+/** A request to the nemesis, and its confirmation. */
 interface Deed {
   readonly asked: NemesisOp;
   done: NemesisOp | undefined;
@@ -31,26 +32,27 @@ interface Deed {
 
 interface Lasting {
   readonly fault: string;
-  /** undefined: nobody said which. */
+  /** The targets that are still affected, or undefined if the history does not name them. */
   readonly left: Set<string> | undefined;
 }
 
 const TARGETS_MAX = 1_000;
 const TEXT_LENGTH_MAX = 65_536;
-/** Faults that are over as soon as the nemesis has done its work. */
+/** The faults that end as soon as the nemesis completes the action. */
 const MOMENTARY: ReadonlySet<string> = new Set(['strobe-clock', 'bitflip', 'truncate']);
-/** Or a link. What else is said is a sentence: `fully connected`. */
+/** Matches a node or link name, but not a phrase such as `fully connected`. */
 const NODE = /^[\w.:>-]{1,256}$/;
 const FAULT_ID = /^[A-Za-z][A-Za-z0-9_-]{0,31}$/;
 
-/** Beginnings and ends of faults, by their place in the history. */
+/** Returns the fault starts and ends, keyed by position in the history. */
 export function faultsOf(ops: readonly NemesisOp[]): ReadonlyMap<number, readonly FaultMoment[]> {
   const names = new Set(ops.map(({ op }) => op.f));
   const faults = new Faults(new Set(ops.flatMap(({ op }) => idOf(op) ?? [])));
   for (const { asked, done } of deedsOf(ops)) {
     const targets = (done && targetsOf(done.op.value)) ?? targetsOf(asked.op.value);
     const { begins, ends } = meaningOf(asked.op, names);
-    // Processes are started again one by one; everything else ends as a whole, unless it was told what to end.
+    // Processes are restarted individually. Other faults end as a whole, unless the request names specific
+    // targets.
     if (ends !== undefined)
       faults.end(ends, /^(?:kill|pause)/.test(ends) ? targets : targetsOf(asked.op.value), asked);
     if (begins === undefined) continue;
@@ -78,7 +80,7 @@ function deedsOf(ops: readonly NemesisOp[]): readonly Deed[] {
   return deeds;
 }
 
-/** An order that names its nodes is done when the nemesis tells of these, and not of others. */
+/** True if `done` confirms `asked`. If the request names nodes, the confirmation must not name any others. */
 function isSame(asked: HistoryOp, done: HistoryOp): boolean {
   if (asked.f !== done.f || idOf(asked) !== idOf(done)) return false;
   const wanted = asked.type === 'invoke' ? undefined : targetsOf(asked.value);
@@ -86,7 +88,7 @@ function isSame(asked: HistoryOp, done: HistoryOp): boolean {
   return wanted === undefined || reached === undefined || reached.every((target) => wanted.includes(target));
 }
 
-/** Which kind of fault it begins, and which it ends. */
+/** Returns the fault type that an operation starts or ends. */
 function meaningOf(
   { f, process }: HistoryOp,
   names: ReadonlySet<string>,
@@ -105,7 +107,7 @@ function meaningOf(
     case 'restart':
       return { ends: `kill${of}` };
     case 'start':
-      // A start ends a kill where there are kills; elsewhere it begins the nemesis's one fault.
+      // If the history has kills, `start` ends one. Otherwise it starts the nemesis's only fault.
       return names.has(`kill${of}`) ? { ends: `kill${of}` } : { begins: named };
     case 'stop':
       return { ends: named };
@@ -126,7 +128,7 @@ class Faults {
     this.#taken = taken;
   }
 
-  /** undefined where it only says again what lasts already. */
+  /** Starts a fault and returns its id. Returns undefined if the operation only repeats an active fault. */
   begin(type: string, targets: readonly string[] | undefined, { op, at }: NemesisOp): string | undefined {
     const lasting = this.#lasting.get(type) ?? [];
     const id = idOf(op);
@@ -175,20 +177,21 @@ class Faults {
   }
 }
 
-/** A history of ours names its faults. */
+/** Returns the fault id, which only histories exported by the lab contain. */
 function idOf({ map }: HistoryOp): string | undefined {
   const id = map?.get('fault');
   return typeof id === 'string' && FAULT_ID.test(id) ? id : undefined;
 }
 
-/** Kinds of faults are words. */
+/** Converts a fault type to a valid identifier. */
 function wordOf(type: string): string {
   return /^[A-Za-z]/.test(type) ? type.replaceAll(/[^\w .-]/g, '-').slice(0, 60) : 'nemesis';
 }
 
 /**
- * Nodes, or links as `n1>n2`: a list, the keys of what each node said, or whom each does not hear any more. undefined where it was left to the
- * nemesis, as `:majority`.
+ * Returns the target nodes, or links such as `n1>n2`. They come from a list, the keys of a per-node result
+ * map, or a partition's map of blocked senders. Returns undefined if the choice was left to the nemesis, as
+ * with `:majority`.
  */
 export function targetsOf(value: Edn): readonly string[] | undefined {
   if (typeof value === 'string') return NODE.test(value) ? [value] : undefined;
@@ -197,7 +200,7 @@ export function targetsOf(value: Edn): readonly string[] | undefined {
   if (!Array.isArray(value) || value.length === 0 || value.length > TARGETS_MAX) return undefined;
   const [first, second] = value;
   if (first instanceof Keyword && first.name === 'isolated' && second instanceof Map) return linksOf(second);
-  // The nodes, and what is done to them.
+  // A pair of the nodes and the action applied to them.
   if (value.length === 2 && second instanceof Map) return targetsOf(first ?? null);
   const names = value.flatMap((name) => (typeof name === 'string' && NODE.test(name) ? [name] : []));
   return names.length === value.length ? names : undefined;
@@ -210,7 +213,7 @@ function linksOf(deaf: ReadonlyMap<string, Edn>): readonly string[] | undefined 
   return links.length === 0 || links.length > TARGETS_MAX ? undefined : links;
 }
 
-/** The rest of the order, besides its nodes. */
+/** Returns the parameters of a request, apart from its targets. */
 function parametersOf({ value, map }: HistoryOp, targets: readonly string[] | undefined): object {
   const parameters = map?.get('parameters');
   if (parameters instanceof Map) return jsonOf(parameters) as object;

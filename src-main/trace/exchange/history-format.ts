@@ -1,7 +1,8 @@
 /**
- * Writes the clients' calls and the faults as a history in the manner of Jepsen: a map of EDN a line, or lines of Jepsen's log. Values are pairs of key and
- * value, as those of independent registers; a history that came from elsewhere keeps its own. A process of Jepsen's does one thing after the other and ends with an operation of which
- * nobody knows what came of it, so a client goes on under another number then.
+ * Exports client calls and faults as a Jepsen history, either as one EDN map per line or as lines of Jepsen's
+ * log. Values are key-value pairs, as for independent registers; an imported history keeps its original
+ * values. A Jepsen process runs one operation at a time and ends after an unknown outcome, so the client then
+ * continues under a new process number.
  */
 import { decodeCommand, isBadCommand } from '../../consensus/kv/command.ts';
 import type { TraceEvent } from '../model/events.ts';
@@ -19,20 +20,20 @@ type Complete = Extract<TraceEvent, { kind: 'complete' }>;
 type Asked = Pick<Invoke, 'call' | 'key' | 'value' | 'expected' | 'written'>;
 
 interface Op {
-  /** A number, or the nemesis. */
+  /** A process number, or `:nemesis`. */
   readonly process: number | Keyword;
   readonly type: 'invoke' | 'ok' | 'fail' | 'info';
   readonly f: string;
   readonly value: Edn;
   readonly timeNs: number;
   readonly error: string | undefined;
-  /** It has a place in the order of all entries: one that failed found another value than it compared with. */
+  /** True if the operation has a log index. If such an operation failed, it is a compare-and-set mismatch. */
   readonly isApplied?: boolean;
-  /** Further entries of its map. */
+  /** Extra entries for the operation's map. */
   readonly more?: readonly (readonly [string, Edn])[];
 }
 
-/** Operations that go on at once; more are of clients that never hear of them again. */
+/** The limit on concurrent operations. Beyond it, the oldest are assumed never to complete. */
 const OPEN_MAX = 100_000;
 
 const FUNCTIONS: Readonly<Record<string, string>> = {
@@ -70,7 +71,10 @@ export function writeHistoryLog(from: TraceSource, output: Output): void {
   }
 }
 
-/** In a log a cas that failed without a word compared unequal; and what a node of ours said of one may be redacted. */
+/**
+ * Returns the error text for a failed cas. In a log, a missing error would mean a mismatch, and the node's
+ * own text may be redacted.
+ */
 function whyFailed({ isApplied, error }: Op): string {
   return isApplied ? COMPARED_UNEQUAL : (error ?? 'never applied');
 }
@@ -87,11 +91,11 @@ function* historyOf(from: TraceSource): Generator<Op> {
       const deed = faults.of(event);
       if (deed === undefined) continue;
       const op = { process: NEMESIS, type: 'info', ...deed, timeNs: event.atNs, error: undefined } as const;
-      // A nemesis says when it is asked, and again when it has done it.
+      // A nemesis logs each action twice: when it is requested and when it is done.
       yield op;
       yield op;
     } else if (event.kind === 'invoke') {
-      // It may be old, and a history has no word for that.
+      // A history has no way to mark a read as possibly stale.
       if (event.stale === true) continue;
       const process = processes.take(event.client);
       open.set(event.operation, { process, invoke: event });
@@ -128,7 +132,7 @@ function answeredValue(invoke: Invoke, { outcome, value = null, written }: Compl
   return invoke.call === 'get' && outcome === 'ok' ? [invoke.key, value] : askedValue(invoke);
 }
 
-/** The clients of a forked run find a store that is not empty: a history of it begins with what wrote that. */
+/** Generates the writes that produce the initial state of a forked run, whose store does not start empty. */
 class StoreBefore {
   readonly #sessions: boolean;
   #inherited: InheritedEntries | undefined = new InheritedEntries();
@@ -141,7 +145,10 @@ class StoreBefore {
     this.#inherited?.feed(event);
   }
 
-  /** Once, before the first call. What was not committed yet may be later, as a call of unknown outcome. */
+  /**
+   * Yields the writes once, before the first call. Uncommitted entries become calls with an unknown outcome,
+   * because they may still commit.
+   */
   *take(processes: Processes, timeNs: number): Generator<Op> {
     const inherited = this.#inherited;
     this.#inherited = undefined;
@@ -177,7 +184,7 @@ class StoreBefore {
 
 const BEFORE = 'before the fork';
 
-/** Numbers of processes for clients that may have several operations under way. */
+/** Assigns process numbers to clients, which may have several operations in flight. */
 class Processes {
   #count = 0;
   readonly #idle = new Map<string, number[]>();

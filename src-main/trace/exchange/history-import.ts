@@ -1,6 +1,6 @@
 /**
- * Makes a trace of a history that Jepsen or Maelstrom wrote: what its clients asked for and what came of it, and what its nemesis did.
- * A history says nothing of the cluster itself.
+ * Imports a Jepsen or Maelstrom history: the clients' requests and results, and the actions of the nemesis. A
+ * history has no information about the cluster itself.
  */
 import { commandText } from '../../runtime/started-as.ts';
 import type { EventId, EventPayload } from '../model/events.ts';
@@ -29,13 +29,13 @@ import { isClient, ProcessOrder } from './process-order.ts';
 import { SourceClock } from './source-clock.ts';
 
 const TEXT_LENGTH_MAX = 65_536;
-/** The longest value that is kept as it was written: no event may hold 4 MiB. */
+/** The size limit for keeping a value verbatim. An event must stay below 4 MiB. */
 const WRITTEN_BYTES_MAX = 3 * 1024 * 1024;
 const JSON_BYTES_MAX = 6;
 const PROCESSES_MAX = 1_000_000;
-/** Operations of the nemesis are kept until their faults are known. */
+/** The limit on nemesis operations, which are held in memory until their faults are derived. */
 const NEMESIS_MAX = 100_000;
-/** A history of one register names no key. */
+/** The key used for a single-register history, which has no keys. */
 const ONLY_KEY = 'register';
 
 type Invocation = Extract<EventPayload, { kind: 'invoke' }>;
@@ -57,19 +57,19 @@ interface Open {
   readonly operation: string;
   readonly event: EventId;
   readonly call: Invocation['call'];
-  /** The call is none of a store of keys and values. */
+  /** True if the call is not a key-value operation. */
   readonly isOther: boolean;
 }
 
-/** Facts about the whole history that its first line needs. */
+/** Facts about the whole history, collected in a first pass. */
 interface Survey {
-  /** Values are pairs of a key and a value. */
+  /** True if values are `[key value]` pairs. */
   readonly hasKeys: boolean;
-  /** Moments of faults, by their place in the history. */
+  /** The fault starts and ends, keyed by position in the history. */
   readonly faults: ReadonlyMap<number, readonly FaultMoment[]>;
 }
 
-/** @throws ExchangeRefused that names file, line and place */
+/** @throws ExchangeRefused with the file, line and column at fault. */
 export function importHistory(job: ImportJob, format: HistoryFormat): ImportedRun {
   const reading = new HistoryImport(job, format, surveyOf(job, format));
   const progress: ImportJob['progress'] = (done, total) => job.progress((total + done) / 2, total);
@@ -77,7 +77,7 @@ export function importHistory(job: ImportJob, format: HistoryFormat): ImportedRu
   return reading.finish();
 }
 
-/** Several only where each client wrote its own. */
+/** Returns the input files. There are several only if each client wrote its own. */
 function filesOf({ file, more }: ImportJob): readonly [string, ...string[]] {
   return [file, ...more.map((other) => other.file)];
 }
@@ -92,7 +92,8 @@ function surveyOf(job: ImportJob, format: HistoryFormat): Survey {
   )) {
     const call = CALLS.get(op.f);
     if (!isClient(op)) nemesis.push({ op, at });
-    // What is deleted is a key, with or without a value; other data types have values of their own.
+    // Skip deletes, whose argument is always a key, and calls on other data types, which have their own value
+    // formats.
     else if (op.type === 'invoke' && call !== undefined && call !== 'delete') hasKeys &&= namesKey(op);
     if (nemesis.length > NEMESIS_MAX)
       throw refused(
@@ -112,7 +113,7 @@ class HistoryImport {
   readonly #survey: Survey;
   readonly #clock: SourceClock;
   readonly #processes: ProcessOrder<Open>;
-  /** Process -> how many operations it has begun. */
+  /** The number of operations that each process has started. */
   readonly #begun = new Map<string, number>();
   #ops = 0;
 
@@ -197,7 +198,10 @@ class HistoryImport {
     );
   }
 
-  /** In EDN a failure says only that it did not happen. */
+  /**
+   * True for a compare-and-set mismatch. Only text logs distinguish it; in EDN a failure means only that the
+   * call had no effect.
+   */
   #isUnequal(op: HistoryOp): boolean {
     return this.#format === 'jepsen' && comparedUnequal(op);
   }
@@ -207,7 +211,7 @@ class HistoryImport {
     return op.error ?? (op.type !== 'ok' && op.value instanceof Keyword ? op.value.name : undefined);
   }
 
-  /** What the nemesis was asked, and the faults that follow from what it did. */
+  /** Records a nemesis request and the faults derived from it. */
   #nemesis({ process, type, f, value }: HistoryOp): void {
     for (const moment of this.#survey.faults.get(this.#ops) ?? []) this.#clock.record('lab', moment);
     if (type !== 'invoke') return;
@@ -250,13 +254,16 @@ function callOf(
       const [expected, next] = value;
       return { call, key: key ?? ONLY_KEY, value: cut(next), expected: cut(expected) };
     }
-    // An operation on another data type is shown under its own name, as a write of what it says.
+    // An operation on another data type is shown as a write, with the call's name as the key.
     case undefined:
       return { call: 'put', key: f.slice(0, 256), value: cut(written.value) };
   }
 }
 
-/** What a transaction does that reads or writes one register, and no more. */
+/**
+ * Returns the step of a transaction that consists of a single register read or write, or undefined for any
+ * other value.
+ */
 function onlyStep(value: Edn): readonly [does: Edn, object: Edn, value: Edn] | undefined {
   if (!isTransaction(value) || value.length !== 1) return undefined;
   const [does = null, object = null, found = null] = value[0] ?? [];
@@ -270,7 +277,9 @@ function writtenValue(edn: Edn): { readonly value?: string } {
   return isShort || Buffer.byteLength(JSON.stringify(value)) < WRITTEN_BYTES_MAX ? { value } : {};
 }
 
-/** A key that holds nothing, or is to, is told by saying nothing. */
+/**
+ * Converts a value to text of limited length. `nil` becomes undefined, which means that the key has no value.
+ */
 function cut(edn: Edn): string | undefined {
   return edn === null ? undefined : plain(edn).slice(0, TEXT_LENGTH_MAX);
 }

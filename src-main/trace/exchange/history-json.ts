@@ -1,4 +1,7 @@
-/** Histories in JSON, as elle-cli takes them: an object an operation, `{"process": 0, "type": "invoke", "f": "read", "value": null}`. */
+/**
+ * Reads histories in the JSON format of elle-cli, with one object per operation: `{"process": 0, "type":
+ * "invoke", "f": "read", "value": null}`.
+ */
 import { canonicalEdn, Keyword, Numeral } from './edn.ts';
 import type { Edn, EdnMap } from './edn.ts';
 import type { HistoryOp } from './history-line.ts';
@@ -13,10 +16,10 @@ const JSON_NOTATION: Notation = {
   remedy:
     'A history in JSON has an object like {"process": 0, "type": "invoke", "f": "read", "value": null} for each operation.',
 };
-/** Names of steps of transactions, which are keywords in EDN. */
+/** The names of transaction steps, which are keywords in EDN. */
 const STEPS: ReadonlySet<unknown> = new Set(['r', 'w', 'read', 'write', 'append']);
 
-/** @throws ExchangeRefused that names the line on which an operation begins */
+/** @throws ExchangeRefused with the line on which the invalid operation starts. */
 export function* readJsonOps(
   file: string,
   lines: Iterable<Line>,
@@ -32,7 +35,7 @@ export function* readJsonOps(
   }
 }
 
-/** Keys of objects are texts. */
+/** Converts a JSON value to EDN. Object keys become EDN strings. */
 function ednOf(value: unknown): Edn {
   if (value instanceof Numeral) return value;
   if (Array.isArray(value)) return value.map(ednOf);
@@ -40,7 +43,10 @@ function ednOf(value: unknown): Edn {
   return new Map(Object.entries(value).map(([key, item]) => [canonicalEdn(key), ednOf(item)]));
 }
 
-/** A transaction says by its name that its value holds steps; of other calls the steps have to say so. */
+/**
+ * Converts step names to keywords. The value of a `txn` call always holds steps; for other calls the steps
+ * must be recognisable.
+ */
 function withSteps(value: Edn, f: Edn | undefined): Edn {
   const isNamed = f === undefined || f === 'txn';
   const isStep = (step: Edn): step is Edn[] =>

@@ -1,4 +1,4 @@
-/** One operation of a history, whichever tool wrote it and however. */
+/** One operation of a history, independent of the tool and format that recorded it. */
 import { isReleasedCasMismatch } from '../model/released-reasons.ts';
 import { canonicalEdn, Keyword } from './edn.ts';
 import type { Edn, EdnMap } from './edn.ts';
@@ -6,38 +6,44 @@ import { refused } from './json-line.ts';
 import type { Line } from './lines.ts';
 
 export interface HistoryOp {
-  /** A number of a process, or a name: the nemesis. */
+  /** A process number, or a name such as `nemesis`. */
   readonly process: string;
   readonly type: 'invoke' | 'ok' | 'fail' | 'info';
   readonly f: string;
-  /** Names the object, where the line says so. */
+  /** The key of the object, if the line has one. */
   readonly key: string | undefined;
   readonly value: Edn;
-  /** Nanoseconds since the start; undefined: the line carries no time. */
+  /** Nanoseconds since the start of the test, or undefined if the line has no time. */
   readonly timeNs: number | undefined;
-  /** Seconds since 1970, where the history says when: of this line, or with `timeNs` of the start. */
+  /**
+   * The Unix time in seconds, if known. It is the time of the test's start if `timeNs` is set, and the time
+   * of this line otherwise.
+   */
   readonly seconds: number | undefined;
   readonly error: string | undefined;
-  /** All that its map holds, in EDN or JSON; a line of a log has none. */
+  /** The operation's full EDN or JSON map. Undefined for a log line. */
   readonly map: EdnMap | undefined;
-  /** It asked for an old state, and promises nothing of the one that there is. */
+  /** Set for a read of an old state, which need not be linearizable. */
   readonly isStale?: true;
 }
 
 export const OP_TYPES: ReadonlySet<unknown> = new Set(['invoke', 'ok', 'fail', 'info']);
-/** Calls that are there for what they give. */
+/** The calls that must return a value. */
 const GIVING: ReadonlySet<string> = new Set(['read', 'get', 'r', 'dequeue', 'recv']);
 /**
- * What errors say of a compare-and-set that found another value: ours below, etcd's, Maelstrom's. Other words of the kind are said of anything, as gRPC's
- * FAILED_PRECONDITION is of a node that does not lead.
+ * Matches the errors for a compare-and-set mismatch from the lab, etcd and Maelstrom. Similar phrases are too
+ * general: gRPC's FAILED_PRECONDITION is also returned by a node that is not the leader.
  */
 const MISMATCH = /\b(?:compared unequal|compare[ -]failed|precondition-failed)\b/i;
-/** The error of such a compare-and-set in exported histories and in traces made of them. It is part of those formats: do not reword it. */
+/**
+ * The error text for a compare-and-set mismatch in exported histories and in traces imported from them. It is
+ * part of those formats, so do not reword it.
+ */
 export const COMPARED_UNEQUAL = 'compared unequal';
 
 /**
- * Jepsen's log says only `:fail :cas [1 2]` of one that compared unequal. One that failed for another reason names it, and never took effect,
- * whatever stood there.
+ * True if a cas failed because of a mismatch. Jepsen's log shows that as a bare `:fail :cas [1 2]`. A cas
+ * that failed for another reason names the reason, and had no effect regardless of the current value.
  */
 export function comparedUnequal({ type, f, value, error }: HistoryOp): boolean {
   const said = value instanceof Keyword ? value.name : error;
@@ -45,12 +51,15 @@ export function comparedUnequal({ type, f, value, error }: HistoryOp): boolean {
   return said === undefined || MISMATCH.test(said) || isReleasedCasMismatch(said);
 }
 
-/** Whether the value of a call is a pair with the key, as in Jepsen's `independent` tests: `[0 nil]`, and of a cas `[0 [1 2]]`. */
+/**
+ * True if a call's value is a pair that starts with a key, as in Jepsen's `independent` tests: `[0 nil]`, or
+ * `[0 [1 2]]` for a cas.
+ */
 export function namesKey({ f, value }: Pick<HistoryOp, 'f' | 'value'>): boolean {
   return isPair(value) && !isTransaction(value) && (f !== 'cas' || isPair(value[1]));
 }
 
-/** A list of steps, each a list that begins with what it does: `[[:r 9 nil] [:append 8 1]]`. */
+/** True for a list of steps that each start with a keyword: `[[:r 9 nil] [:append 8 1]]`. */
 export function isTransaction(value: Edn): value is Edn[][] {
   return (
     Array.isArray(value) &&
@@ -59,7 +68,10 @@ export function isTransaction(value: Edn): value is Edn[][] {
   );
 }
 
-/** Takes the key out of the value. Only where every call of a history names one: a register may hold pairs as well. */
+/**
+ * Moves the key out of the value. Use this only if every call in the history has a key, because a register
+ * may also hold pairs.
+ */
 export function withKey<Op extends Pick<HistoryOp, 'key' | 'value'>>(op: Op): Op {
   const { key, value } = op;
   if (key !== undefined || !isPair(value) || isTransaction(value)) return op;
@@ -70,13 +82,13 @@ export function isPair(value: Edn | undefined): value is [Edn, Edn] {
   return Array.isArray(value) && value.length === 2;
 }
 
-/** Nothing is not the same as nil. */
+/** Rejects a successful read that has no value. A missing value is not the same as nil. */
 export function demandResult(file: string, { number }: Line, { type, f }: HistoryOp, isGiven: boolean): void {
   if (type === 'ok' && GIVING.has(f) && !isGiven)
     throw refused(file, number, `ends a ${f} and does not say what it gave`, 'Write the value, or nil.');
 }
 
-/** As text: strings without quotes, keywords without their colon. */
+/** Formats a value as plain text: strings without quotes, and keywords without the colon. */
 export function plain(value: Edn): string {
   if (value instanceof Keyword) return value.name;
   return typeof value === 'string' ? value : canonicalEdn(value);

@@ -1,4 +1,4 @@
-/** The operations in a log of Jepsen: as text, as its `history.txt`, and as lines of JSON. */
+/** Reads the operations in a Jepsen log, as text or as JSON lines, and in Jepsen's `history.txt`. */
 import { Keyword, readEdn } from './edn.ts';
 import type { Edn } from './edn.ts';
 import { badEdn } from './history-edn.ts';
@@ -10,17 +10,18 @@ import { loggedNs } from './logged-time.ts';
 
 const REMEDY = 'Leave it out, or write it as Jepsen does: 3 :invoke :cas [1 2].';
 /**
- * `INFO  jepsen.util - 3 :invoke :cas [1 2]`, or `… jepsen worker 3 - jepsen.print 3 :invoke :cas [1 2]`, with a date somewhere before; in
- * `history.txt` nothing stands before the process. Some write the nanoseconds since the start in brackets before it.
+ * Matches `INFO  jepsen.util - 3 :invoke :cas [1 2]` or `… jepsen worker 3 - jepsen.print 3 :invoke :cas [1
+ * 2]`, with a date earlier in the line. In `history.txt` the line starts with the process. Some versions put
+ * the nanoseconds since the start in brackets before the process.
  */
 const LOG_LINE =
   /(?:^|\bjepsen\.(?:util|print)(?:\s*[-:]|\s)\s*)(?:\[\s*(?<timeNs>\d{1,15})\s*\]\s*)?(?<process>-?\d+|:?[a-z][\w-]*)\s+(?<rest>(?::|(?:invoke|ok|fail|info)\b).*)$/s;
 const LOG_TYPE = /^:(?:invoke|ok|fail|info)\s/;
 const DATE = /(?:^|\[)(\d{4}-\d{2}-\d{2})[ T](\d{2}:\d{2}:\d{2})[.,](\d{3})/;
-/** A line of a logger that writes JSON, where it may tell of an operation. */
+/** Matches a JSON log line that may contain an operation. */
 const LOGGED_JSON = /^\{\s*".*:(?:invoke|ok|fail|info)\b/s;
 
-/** What was logged, and when, in seconds since 1970. */
+/** A log message and its Unix time in seconds. */
 interface Logged {
   readonly text: string;
   readonly seconds: number | undefined;
@@ -30,7 +31,11 @@ export function isLogLine(text: string): boolean {
   return LOG_TYPE.test(LOG_LINE.exec(loggedIn(text).text)?.groups?.['rest'] ?? '');
 }
 
-/** The operations that Jepsen's log, or its `history.txt`, tells of. @throws ExchangeRefused that names line and column */
+/**
+ * Yields the operations in a Jepsen log or `history.txt`.
+ *
+ * @throws ExchangeRefused with the line and column at fault.
+ */
 export function* readLogOps(
   file: string,
   lines: Iterable<Line>,
@@ -41,12 +46,12 @@ export function* readLogOps(
   }
 }
 
-/** undefined for a line that tells of something else. */
+/** Parses a line, or returns undefined if it is not an operation. */
 function readLogLine(file: string, line: Line): HistoryOp | undefined {
   const { text, seconds } = loggedIn(line.text);
   const found = LOG_LINE.exec(text);
   const { timeNs: since, process = '', rest = '' } = found?.groups ?? {};
-  // Other sentences may begin with a word, but not with the number of a process.
+  // Ordinary log messages may start with a word, but never with a process number.
   if (found === null || !(LOG_TYPE.test(rest) || /^-?\d/.test(process))) return undefined;
   const words: Edn[] = [];
   let at = 0;
@@ -73,7 +78,7 @@ function readLogLine(file: string, line: Line): HistoryOp | undefined {
     key: undefined,
     value: value ?? null,
     timeNs,
-    // With a time since the start, it is the start that is asked for.
+    // If the line has a relative time, `seconds` must be the time of the test's start.
     seconds: seconds === undefined ? undefined : seconds - (timeNs ?? 0) / 1e9,
     error: errorOf(rest.slice(at).trim()),
     map: undefined,
@@ -82,7 +87,7 @@ function readLogLine(file: string, line: Line): HistoryOp | undefined {
   return op;
 }
 
-/** A value of EDN, or whatever an exception said. */
+/** Parses an error, which is either an EDN value or the text of an exception. */
 function errorOf(text: string): string | undefined {
   if (text === '') return undefined;
   try {
@@ -101,7 +106,7 @@ function loggedIn(line: string): Logged {
     if (typeof message === 'string')
       return { text: message.trim(), seconds: ns === undefined ? undefined : Number(ns) / 1e9 };
   } catch {
-    // Whoever wrote it, it was no logger.
+    // The line is not JSON, so treat it as plain text.
   }
   return { text: line, seconds: undefined };
 }

@@ -1,4 +1,4 @@
-/** An operation that is written as a map, in EDN or JSON. */
+/** Parses an operation that is written as an EDN or JSON map. */
 import { Keyword, Numeral } from './edn.ts';
 import type { Edn, EdnMap } from './edn.ts';
 import { demandResult, isTransaction, OP_TYPES, plain } from './history-line.ts';
@@ -6,21 +6,24 @@ import type { HistoryOp } from './history-line.ts';
 import { refused } from './json-line.ts';
 import type { Line } from './lines.ts';
 
-/** How a history is written, for whoever has to mend it. */
+/** The syntax of a history format, for error messages. */
 export interface Notation {
-  /** A name, or a word that stands for itself: `:process`. */
+  /** Formats a field name or keyword, such as `:process`. */
   readonly word: (name: string) => string;
   readonly remedy: string;
 }
 
-/** No test lasts so long, 52 days. */
+/** About 52 days. No test lasts that long, so a larger time must be absolute. */
 const TEST_NS_MAX = 2n ** 52n;
 
-/** Most histories count from the start of the test. A clock that shows the time of day, in nanoseconds since 1970, counts from the first line. */
+/**
+ * Converts history times to nanoseconds since the start. Most are already relative. Unix times in nanoseconds
+ * are made relative to the first line.
+ */
 export class HistoryClock {
   #startNs: bigint | undefined;
 
-  /** undefined for what is no time. */
+  /** Returns the nanoseconds since the start, or undefined if the value is not a valid time. */
   sinceStart(time: Edn): number | undefined {
     const isWhole = time instanceof Numeral ? /^\d+$/.test(time.text) : Number.isSafeInteger(time);
     if (!isWhole) return undefined;
@@ -31,14 +34,14 @@ export class HistoryClock {
     return Number.isSafeInteger(since) ? since : undefined;
   }
 
-  /** undefined for a clock that shows no time of day. */
+  /** The Unix time of the start in seconds, or undefined if the history has no wall-clock times. */
   get startSeconds(): number | undefined {
     const seconds = Number(this.#startNs ?? 0n) / 1e9;
     return seconds > 1e9 && seconds < 1e11 ? seconds : undefined;
   }
 }
 
-/** @throws ExchangeRefused that names the line and what is wrong with the map */
+/** @throws ExchangeRefused with the line and the problem with the map. */
 export function opOf(
   file: string,
   line: Line,
@@ -50,10 +53,10 @@ export function opOf(
   const value = map.get('value') ?? null;
   const process = map.get('process');
   const type = nameOf(map.get('type'));
-  // Elle's histories leave out what all their operations are.
+  // Elle's histories omit `f`, because all their operations are transactions.
   const f = nameOf(map.get('f')) ?? (isTransaction(value) ? 'txn' : undefined);
   const written = map.get('time') ?? undefined;
-  // Jepsen's own library writes it where no time is known.
+  // Jepsen's history library writes -1 for an unknown time.
   const time = written === -1 ? undefined : written;
   const timeNs = time === undefined ? undefined : clock.sinceStart(time);
   const error = map.get('error') ?? map.get('exception') ?? undefined;

@@ -1,4 +1,4 @@
-/** A history that somebody names: a file, or a folder that a test tool stored. */
+/** Resolves the history that the user specified: a file, or a test tool's output folder. */
 import type { HistoryFormat } from '../model/exchange-formats.ts';
 import { readEtcdOperations } from './etcd-operations.ts';
 import { readEdnOps } from './history-edn.ts';
@@ -10,19 +10,22 @@ import type { Line, LineReading } from './lines.ts';
 import { findHistory, isFolder } from './store-folder.ts';
 
 export interface Given {
-  /** Several only where each client wrote its own. */
+  /** The history files. There are several only if each client wrote its own. */
   readonly files: readonly [string, ...string[]];
-  /** What was taken of a folder, in words; undefined for a file. */
+  /** For a folder, a description of the files that were selected. Undefined for a file. */
   readonly taken: { readonly name: string; readonly text: string } | undefined;
 }
 
-/** A history may stand on one line. */
+/** The line length limit. It is large because a whole history may be on one line. */
 const LINE_BYTES_MAX = 64 * 1024 * 1024;
 
-/** What one client read, another may have put: each of them says little. */
+/**
+ * Matches the file of one etcd client. It cannot be checked alone, because a client may read what another one
+ * wrote.
+ */
 const ONE_OF_CLIENTS = /^(?<folder>|.*[\\/])client-\d+[\\/]operations\.json$/s;
 
-/** @throws ExchangeRefused for a folder without a history */
+/** @throws ExchangeRefused if a folder contains no history. */
 export function givenBy(named: string): Given {
   const folder = isFolder(named) ? named : ONE_OF_CLIENTS.exec(named)?.groups?.['folder'];
   if (folder === undefined) return { files: [named], taken: undefined };
@@ -33,7 +36,11 @@ export function givenBy(named: string): Given {
   return { files, taken: { name, text: `${text}.` } };
 }
 
-/** The operations in their order; the line is that on which one begins. @throws ExchangeRefused that names file, line and remedy */
+/**
+ * Returns the operations in order, each with the line on which it starts.
+ *
+ * @throws ExchangeRefused with the file, the line and a suggested fix.
+ */
 export function readHistoryOps(
   [file, ...others]: Given['files'],
   format: HistoryFormat,

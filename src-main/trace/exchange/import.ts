@@ -1,4 +1,4 @@
-/** Makes a trace of a file of another format. */
+/** Creates a trace from a file in another format. */
 import { renameSync, rmSync } from 'node:fs';
 import { basename } from 'node:path';
 import { importEtcd } from './etcd-import.ts';
@@ -29,7 +29,7 @@ const READERS: Record<ImportFormat, (job: ImportJob) => ImportedRun> = {
   'server-logs': importServerLogs,
 };
 
-/** @throws ExchangeRefused with a sentence that names file, line and remedy; nothing is left behind then */
+/** @throws ExchangeRefused with the file, the line and a suggested fix. No partial output is left behind. */
 export async function importTrace(
   options: ImportOptions,
   progress: (at: Progress) => void,
@@ -57,7 +57,7 @@ export async function importTrace(
   }
 }
 
-/** @param taken what was taken of a folder that somebody named */
+/** @param taken The files that were selected, if the user specified a folder. */
 async function importFiles(
   [first, ...others]: readonly UnpackedFile[],
   { format: asked, more = [], part, freshId, labVersion, now }: ImportOptions,

@@ -1,4 +1,4 @@
-/** What a trace that was made from somebody else's file says of itself. */
+/** Builds the run header of an imported trace. */
 import type { NodeId } from '../../consensus/replica.ts';
 import { formatCoverage, type ExternalFormat } from '../model/format-coverage.ts';
 import type { RunHeader } from '../trace-messages.ts';
@@ -8,12 +8,12 @@ export interface Origin {
   readonly format: ExternalFormat;
   readonly protocol: string;
   readonly nodes: NodeId[];
-  /** Wall clock of the first line; undefined: not known, and the moment of the import stands for it. */
+  /** The wall-clock time of the first line. If undefined, the time of the import is used. */
   readonly startedAt: string | undefined;
   readonly lines: number;
   /** Whether the lines carry timestamps. */
   readonly hasTimestamps: boolean;
-  /** What is not as in a trace of our own. */
+  /** Notes on how the trace differs from one that the lab recorded. */
   readonly notes: object;
 }
 

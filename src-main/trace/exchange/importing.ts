@@ -1,4 +1,4 @@
-/** What every import works on, and the trace that is made of it. */
+/** The input of every importer, and the step that builds a trace from its events. */
 import { mkdirSync, rmSync } from 'node:fs';
 import { reasonOf } from '../../runtime/reason.ts';
 import type { RunHeader } from '../trace-messages.ts';
@@ -12,15 +12,15 @@ import { spoolFolderOf } from './unfinished.ts';
 
 export interface ImportJob {
   readonly file: string;
-  /** What its file is called, without its folder: for titles. */
+  /** The file name without its folder, for use in titles. */
   readonly name: string;
-  /** The other files, where the format takes several. */
+  /** The additional files, for formats that accept several. */
   readonly more: readonly { readonly file: string; readonly name: string }[];
   readonly spools: ReplayedSpools;
-  /** The id for a run that has none. */
+  /** The run id to use if the file has none. */
   readonly freshId: string;
   readonly labVersion: string;
-  /** ISO 8601: when the import happens. */
+  /** The time of the import, in ISO 8601 format. */
   readonly now: string;
   readonly progress: (done: number, total: number) => void;
 }
@@ -30,13 +30,14 @@ export interface ImportedRun {
   readonly status: 'complete' | 'truncated';
   readonly reason: string | null;
   readonly noted: readonly { readonly table: NotedTable; readonly row: NotedRow }[];
-  /** Sentences for whoever imports it. */
+  /** Notes for the user. */
   readonly notes?: readonly string[];
 }
 
 /**
- * Makes the trace `part` of what `read` hands to the spools. @throws what `read` throws, and ExchangeRefused when the events make
- * no trace
+ * Creates the trace file `part` from the events that `read` writes to the spools.
+ *
+ * @throws Any error from `read`, and ExchangeRefused if the trace cannot be created.
  */
 export async function makeTrace(
   part: string,
@@ -49,7 +50,7 @@ export async function makeTrace(
     const spools = new ReplayedSpools(spoolFolder);
     const run = read(spools);
     const total = spools.taken;
-    // Its memory is bounded, so it does without another thread.
+    // Record on this thread, because the process has a memory limit.
     const options = { gapsSpooled: true, eventsApart: false };
     const recording = TraceRecording.make(part, spoolFolder, run.header, options);
     try {

@@ -1,4 +1,7 @@
-/** One line of JSON from outside: not nested without end, and without names that mean something to JavaScript itself. */
+/**
+ * Parses one line of untrusted JSON. Rejects excessive nesting, and field names that are special in
+ * JavaScript.
+ */
 import { Numeral } from './edn.ts';
 import type { Line } from './lines.ts';
 import { ExchangeRefused } from './output-file.ts';
@@ -7,15 +10,15 @@ export type Fields = Readonly<Record<string, unknown>>;
 
 const DEPTH_MAX = 64;
 const RESERVED: ReadonlySet<string> = new Set(['__proto__', 'constructor', 'prototype']);
-/** A hint that a reserved name may be there, also one spelled with escapes. */
+/** A quick test for a possible reserved name, including one written with escapes. */
 const MAYBE_RESERVED = /"(?:__proto__|constructor|prototype)"\s*:|\\u00[0-9a-f]{2}/i;
 
-/** A hint that there is a number that JavaScript would round. */
+/** A quick test for a number that JavaScript might round. */
 const MAYBE_LONG = /(?:^|[^\d.])\d{16}/;
 
 /**
- * @param keepsNumbers whole numbers beyond 2^53 come as a `Numeral`
- * @throws ExchangeRefused that names the line, the column where it can, and the remedy
+ * @param keepsNumbers Returns integers beyond 2^53 as a `Numeral`.
+ * @throws ExchangeRefused with the line, the column if known, and the remedy.
  */
 export function parseJsonLine(
   file: string,
@@ -40,7 +43,7 @@ export function parseJsonLine(
   return value as Fields;
 }
 
-/** `what` goes on from "line 7". */
+/** Creates an error for a line of a file. `what` is a clause that follows "line 7:". */
 export function refused(file: string, line: number, what: string, remedy: string): ExchangeRefused {
   return new ExchangeRefused(`${file}, line ${line}: ${what}. ${remedy}`);
 }

@@ -1,4 +1,7 @@
-/** Objects of JSON in a file, one after the other or in one array; each may go on for several lines. */
+/**
+ * Splits a file into JSON objects, which are either consecutive or in one array. An object may span several
+ * lines.
+ */
 import { refused } from './json-line.ts';
 import type { Line } from './lines.ts';
 
@@ -10,13 +13,13 @@ const CLOSES_ARRAY = 0x5d;
 const OPENS_OBJECT = 0x7b;
 const CLOSES_OBJECT = 0x7d;
 const SPACE = 0x20;
-/** What is not closed after so many characters is a mistake. */
+/** An object that is still open after this many characters is treated as an error. */
 const RECORD_LENGTH_MAX = 16 * 1024 * 1024;
 
 /**
- * The text of each object, with the line on which it begins. That it is JSON is left to whoever reads it.
+ * Yields the text of each object with the line on which it starts. The caller validates the JSON.
  *
- * @throws ExchangeRefused for what stands between the objects, and for one that does not end
+ * @throws ExchangeRefused for other text between the objects, or for an unterminated object.
  */
 export function* jsonRecords(file: string, lines: Iterable<Line>, remedy: string): Generator<Line> {
   let begun: { readonly number: number; text: string } | undefined;
@@ -44,7 +47,7 @@ export function* jsonRecords(file: string, lines: Iterable<Line>, remedy: string
     }
     if (depth === 0) continue;
     begun = { number: begun?.number ?? number, text: `${begun?.text ?? ''}${text.slice(from)}\n` };
-    // A text never goes on in the next line.
+    // A JSON string cannot continue on the next line.
     if (isQuoted || begun.text.length > RECORD_LENGTH_MAX) break;
   }
   if (begun !== undefined) throw refused(file, begun.number, 'begins an object that does not end', remedy);

@@ -1,28 +1,32 @@
-/** Reads a text file line by line, with bounds: it may come from anywhere. */
+/** Reads an untrusted text file line by line, with size limits. */
 import { closeSync, fstatSync, openSync, readSync, statSync } from 'node:fs';
 import { stripVTControlCharacters } from 'node:util';
 import { decodeText, encodingOf, NotText, type TextEncoding } from '../model/text.ts';
 import { ExchangeRefused } from './output-file.ts';
 
 export interface Line {
-  /** From 1. */
+  /** The line number, starting at 1. */
   readonly number: number;
   readonly text: string;
 }
 
 export interface LineReading {
   readonly lineBytesMax: number;
-  /** Told as the file is read. */
+  /** Called as the file is read. */
   readonly progress?: (bytesRead: number, bytesTotal: number) => void;
 }
 
 const CHUNK_BYTES = 1024 * 1024;
 const LINE_FEED = 0x0a;
-/** Ends the lines of a file that has no line feed, as on old Macs. */
+/** The line terminator of files without line feeds, as on classic Mac OS. */
 const CARRIAGE_RETURN = 0x0d;
 const ESCAPE = '\u001b';
 
-/** Lines that hold something. @throws ExchangeRefused for a file that cannot be read or is no text, and for a line that is too long */
+/**
+ * Yields the non-empty lines.
+ *
+ * @throws ExchangeRefused if the file cannot be read, is not text, or has a line that is too long.
+ */
 export function* readLines(file: string, { lineBytesMax, progress }: LineReading): Generator<Line> {
   const fd = openToRead(file);
   try {
@@ -30,7 +34,7 @@ export function* readLines(file: string, { lineBytesMax, progress }: LineReading
     let number = 0;
     for (const { bytes, encoding, lineEnd, restBytes, readBytes } of wholeLines(file, fd)) {
       const text = refusing(file, () => decodeText(bytes, encoding, number + 1));
-      // A log that was copied from a terminal holds its colours.
+      // A log copied from a terminal contains colour codes.
       const plain = text.includes(ESCAPE) ? stripVTControlCharacters(text) : text;
       for (const piece of linesOf(plain, lineEnd)) {
         number++;
@@ -47,16 +51,16 @@ export function* readLines(file: string, { lineBytesMax, progress }: LineReading
 }
 
 interface WholeLines {
-  /** Without the file's mark. The next ones take their place. */
+  /** The lines, without the byte order mark. The next chunk overwrites this buffer. */
   readonly bytes: Uint8Array;
   readonly encoding: TextEncoding;
   readonly lineEnd: number;
-  /** The beginning of the next line. */
+  /** The length of the incomplete line that follows. */
   readonly restBytes: number;
   readonly readBytes: number;
 }
 
-/** Many lines at once, and only as far as a line ends, so that no character is torn. */
+/** Yields chunks that end at a line boundary, so that no character is split. */
 function* wholeLines(file: string, fd: number): Generator<WholeLines> {
   let buffer = Buffer.allocUnsafe(CHUNK_BYTES);
   let held = readSync(fd, buffer);
@@ -87,15 +91,15 @@ function* wholeLines(file: string, fd: number): Generator<WholeLines> {
   }
 }
 
-/** undefined: none of these lines ends yet. */
+/** Detects the line terminator. Returns undefined if no line has ended yet. */
 function lineEndIn(bytes: Uint8Array, encoding: TextEncoding, isWhole: boolean): number | undefined {
   if (behindLast(LINE_FEED, bytes, encoding) > 0) return LINE_FEED;
   const behind = behindLast(CARRIAGE_RETURN, bytes, encoding);
-  // A line feed may follow the last one.
+  // A carriage return at the very end of the chunk may still be followed by a line feed.
   return behind > 0 && (isWhole || behind < bytes.length - 1) ? CARRIAGE_RETURN : undefined;
 }
 
-/** The offset behind the last such character; 0: there is none. */
+/** Returns the offset after the last occurrence of the character, or 0 if there is none. */
 function behindLast(character: number, bytes: Uint8Array, encoding: TextEncoding): number {
   if (encoding === 'utf-8') return bytes.lastIndexOf(character) + 1;
   const low = encoding === 'utf-16le' ? 0 : 1;
@@ -128,7 +132,7 @@ function tooLong(file: string, number: number, lineBytesMax: number): ExchangeRe
 
 function openToRead(file: string): number {
   try {
-    // Looked at before it is opened: a pipe would be waited for until somebody writes to it.
+    // Check the type first, because opening a pipe blocks until a writer connects.
     if (statSync(file).isFile()) return openSync(file, 'r');
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;

@@ -1,6 +1,9 @@
-/** When a line was logged, in the ways that loggers write it: a count since 1970, or a date as text. */
+/** Parses the timestamps that loggers write: a Unix time or a date string. */
 
-/** The largest counts of seconds, milliseconds and microseconds that are taken for such; they reach to the year 5138. */
+/**
+ * The thresholds that distinguish seconds, milliseconds, microseconds and nanoseconds. Each reaches the year
+ * 5138.
+ */
 const UNITS: readonly (readonly [belowCount: number, ns: bigint])[] = [
   [1e11, 1_000_000_000n],
   [1e14, 1_000_000n],
@@ -8,12 +11,15 @@ const UNITS: readonly (readonly [belowCount: number, ns: bigint])[] = [
   [1e20, 1n],
 ];
 const COUNT = /^(\d{1,20})(?:\.(\d+))?$/;
-/** RFC 3339, and the offset without a colon that Go's loggers write. */
+/** Matches RFC 3339, and also the offset without a colon that Go loggers write. */
 const DATE = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d)(?:[.,](\d+))?(Z|[+-]\d\d:?\d\d)?$/;
 
-/** In nanoseconds since 1970; undefined for what is no time. A date without an offset is taken for UTC. */
+/**
+ * Returns nanoseconds since 1970, or undefined if the value is not a time. A date without an offset is
+ * treated as UTC.
+ */
 export function loggedNs(value: unknown): bigint | undefined {
-  // A double that holds the seconds since 1970 tells microseconds, and no more.
+  // A Unix time in a double has only microsecond precision.
   if (typeof value === 'number') return value > 0 ? countedNs(value.toFixed(6)) : undefined;
   if (typeof value !== 'string') return undefined;
   return countedNs(value) ?? datedNs(value);
@@ -36,7 +42,7 @@ function datedNs(text: string): bigint | undefined {
   return Number.isNaN(ms) ? undefined : BigInt(ms) * 1_000_000n + nanos(fraction);
 }
 
-/** `25` behind the point is a quarter of a thousand million. */
+/** Converts the digits after a decimal point to nanoseconds: `25` becomes 250,000,000. */
 function nanos(fraction: string): bigint {
   return BigInt(fraction.slice(0, 9).padEnd(9, '0'));
 }

@@ -1,4 +1,4 @@
-/** The exchange process: takes a trace into another format, or makes one of it. It may be killed at any moment. */
+/** The entry point of the import/export process. It can be killed safely at any time. */
 import { TraceRefused } from '../reader/trace-refused.ts';
 import { answerOnce, type ToLab } from '../../runtime/forked.ts';
 import { exportTrace } from './export.ts';

@@ -1,29 +1,33 @@
-/** The file that an export goes to: nobody ever finds half of it under its name. */
+/** Writes export files atomically, so that a partial file never appears under the final name. */
 import { closeSync, existsSync, fsyncSync, openSync, renameSync, rmSync, statSync, writeSync } from 'node:fs';
 import { reasonOf } from '../../runtime/reason.ts';
 
-/** Asked for in vain: the message says what to do. */
+/** An import or export request that cannot be fulfilled. The message tells the user what to do. */
 export class ExchangeRefused extends Error {}
 
-/** Several files were given that do not belong together. */
+/** Thrown when several input files do not belong to the same run. */
 export class NotOneRun extends ExchangeRefused {}
 
 const BUFFER_CHARACTERS = 256 * 1024;
 const FULL_PIPE_MS = 2;
 
-/** Where text is written to. */
+/** A destination for exported text. */
 export interface Output {
   write(text: string): void;
   readonly bytes: number;
 }
 
-/** @throws ExchangeRefused when the file is there and may not be replaced */
+/** @throws ExchangeRefused if the file exists and `force` is not set. */
 export function refuseExisting(file: string, force: boolean): void {
   if (!force && existsSync(file))
     throw new ExchangeRefused(`${file} is there already. Choose another name, or replace it with --force.`);
 }
 
-/** Whoever may replace a file does not mean the trace that is being exported. @throws ExchangeRefused when `out` is that trace */
+/**
+ * Protects the trace being exported, even with `--force`.
+ *
+ * @throws ExchangeRefused if `out` is that trace.
+ */
 export function refuseItself(out: string, traceFile: string): void {
   const [there, trace] = [out, traceFile].map((file) =>
     statSync(file, { bigint: true, throwIfNoEntry: false }),
@@ -33,8 +37,10 @@ export function refuseItself(out: string, traceFile: string): void {
 }
 
 /**
- * Calls `work` with where to write, and puts what it wrote in place when it is done. `part` is the name under which it grows; after
- * an error nothing is left of it. @throws what `work` throws, and ExchangeRefused when the disk refuses
+ * Lets `work` write to the temporary file `part`, then renames it to `file`. On failure the temporary file is
+ * removed.
+ *
+ * @throws Any error from `work`, and ExchangeRefused if the file cannot be written.
  */
 export function writeFileWhole<T>(
   file: string,
@@ -57,7 +63,7 @@ export function writeFileWhole<T>(
   }
 }
 
-/** Standard output of this process; whoever reads it may be slow, or may have had enough. */
+/** Lets `work` write to standard output, whose reader may be slow or may close the pipe early. */
 export function writeStandardOutput<T>(work: (output: Output) => T): T {
   const output = new BufferedOutput(1, 'standard output');
   const result = work(output);
@@ -105,7 +111,7 @@ class BufferedOutput implements Output {
       try {
         written += writeSync(this.#fd, bytes, written);
       } catch (error) {
-        // A pipe whose reader is slow.
+        // EAGAIN means that the pipe is full, so wait for the reader.
         if ((error as NodeJS.ErrnoException).code !== 'EAGAIN') throw cannotWrite(this.#file, error);
         Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, FULL_PIPE_MS);
       }
