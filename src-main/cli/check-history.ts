@@ -87,6 +87,13 @@ async function judgeFile(
       error instanceof Malformed
         ? 'Write the expected value and the new value, such as [1 2].'
         : 'Remove --model, specify the model that was tested, or fix the line.';
-    throw new UsageError(refused(file, line, error.message, remedy).message);
+    throw new UsageError(
+      refused(
+        file,
+        line,
+        error instanceof Malformed ? error.message : `the operation ${error.message}`,
+        remedy,
+      ).message,
+    );
   }
 }

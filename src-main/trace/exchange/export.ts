@@ -63,12 +63,12 @@ export function exportTrace(
     return trace.database.transaction(() => {
       if (WHOLE_ONLY.has(format) && forgottenToNs(trace.database) > 0)
         throw new ExchangeRefused(
-          `${traceFile} holds only windows of its run, and ${format} is for whole ones. Send the trace itself, or export it as csv, perfetto or shiviz.`,
+          `${traceFile} contains only time windows of its run, but ${format} needs the whole run. Share the trace file itself, or export it as csv, perfetto or shiviz.`,
         );
       const { protocol } = info(trace);
       if (!canTellOf(format, protocol))
         throw new ExchangeRefused(
-          `${traceFile} is a run of ${protocolName(protocol)}, and ${format} can only tell of Raft. Export it as ndjson, csv, perfetto or shiviz.`,
+          `${traceFile} is a ${protocolName(protocol)} run, but ${format} supports only Raft. Export it as ndjson, csv, perfetto or shiviz.`,
         );
       const writer = format === 'csv' ? csvWriter(table) : WRITERS[format];
       const redaction = redact ? new Redaction(nodesOf(trace)) : undefined;
@@ -88,7 +88,7 @@ export function exportTrace(
   } catch (error) {
     if (error instanceof ExchangeRefused || error instanceof TraceRefused) throw error;
     const why = reasonOf(error);
-    throw new ExchangeRefused(`${traceFile} cannot be exported: ${why}.`, { cause: error });
+    throw new ExchangeRefused(`Cannot export ${traceFile}: ${why}.`, { cause: error });
   } finally {
     trace.close();
   }

@@ -8,7 +8,8 @@ import { refused } from './json-line.ts';
 import type { Line } from './lines.ts';
 import { ExchangeRefused } from './output-file.ts';
 
-const REMEDY = 'A history has a map like {:process 0, :type :invoke, :f :read, :value nil} on each line.';
+const REMEDY =
+  'Each line of a history must be a map such as {:process 0, :type :invoke, :f :read, :value nil}.';
 const EDN: Notation = { word: (name) => `:${name}`, remedy: REMEDY };
 /** A map that is still open after this many lines is treated as an error. */
 const MAP_LINES_MAX = 64;
@@ -71,7 +72,7 @@ function readEdnLine(file: string, line: Line, clock: HistoryClock): HistoryOp[]
       if (!(error instanceof EdnError) || !(refusal instanceof ExchangeRefused)) throw refusal;
       throw new NoEdn(refusal.message, error.at >= text.length);
     }
-    if (!(value instanceof Map)) throw refused(file, line.number, 'holds something that is no map', REMEDY);
+    if (!(value instanceof Map)) throw refused(file, line.number, 'found a value that is not a map', REMEDY);
     ops.push(opOf(file, line, value, clock, EDN));
   }
 }
@@ -85,5 +86,5 @@ export function badEdn(
   remedy = REMEDY,
 ): unknown {
   if (!(error instanceof EdnError)) return error;
-  return refused(file, number, `is no EDN at column ${error.at + shift + 1}: ${error.message}`, remedy);
+  return refused(file, number, `invalid EDN at column ${error.at + shift + 1}: ${error.message}`, remedy);
 }

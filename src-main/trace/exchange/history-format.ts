@@ -156,7 +156,7 @@ class StoreBefore {
     const found = inherited.foundBefore(inherited.committed, this.#sessions);
     if (found === undefined)
       throw new ExchangeRefused(
-        'What the clients of this forked run found is not in its trace, so no history can be judged. Export it as ndjson, or export the trace that was recorded.',
+        'The trace of this forked run does not contain its initial state, so its history could not be checked. Export it as ndjson, or export the originally recorded trace.',
       );
     const process = processes.take(BEFORE);
     for (const [key, value] of found.pairs) {
@@ -177,7 +177,7 @@ class StoreBefore {
         timeNs,
       };
       yield { ...op, type: 'invoke', error: undefined };
-      yield { ...op, type: 'info', error: 'under way when the run was forked' };
+      yield { ...op, type: 'info', error: 'in flight when the run was forked' };
     }
   }
 }

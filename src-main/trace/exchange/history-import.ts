@@ -99,8 +99,8 @@ function surveyOf(job: ImportJob, format: HistoryFormat): Survey {
       throw refused(
         file,
         line.number,
-        `the nemesis has done more than ${NEMESIS_MAX} things`,
-        'Cut the history.',
+        `the history has more than ${NEMESIS_MAX} nemesis operations`,
+        'Shorten the history.',
       );
     at++;
   }
@@ -138,9 +138,9 @@ class HistoryImport {
     const { file } = this.#job;
     if (this.#ops === 0)
       throw new ExchangeRefused(
-        `${file} holds no operation of a history. Choose another file, or say what it is: "${commandText('trace import')} --format".`,
+        `${file} contains no history operations. Choose another file, or specify its format with "${commandText('trace import')} --format".`,
       );
-    this.#clock.record('lab', { kind: 'run-stopped', reason: 'the history ends' });
+    this.#clock.record('lab', { kind: 'run-stopped', reason: 'end of the history' });
     this.#job.spools.close();
     const header = importedHeader(this.#job, {
       format: this.#format,
@@ -150,7 +150,9 @@ class HistoryImport {
       lines: this.#ops,
       hasTimestamps: this.#clock.timed,
       notes: {
-        times: this.#clock.timed ? 'as the lines say' : 'none: the lines carry none, and stand 1 ms apart',
+        times: this.#clock.timed
+          ? 'taken from the lines'
+          : 'none: the lines have no timestamps, so they are placed 1 ms apart',
         unknown: ['nodes', 'messages', 'terms', 'logs'],
       },
     });
@@ -160,7 +162,7 @@ class HistoryImport {
   #invoke(op: HistoryOp, line: number): void {
     const { process, f, key, value } = op;
     if (this.#begun.size >= PROCESSES_MAX)
-      throw refused(this.#job.file, line, 'there are too many processes', 'Cut the history.');
+      throw refused(this.#job.file, line, 'the history has too many processes', 'Shorten the history.');
     const client = `c${process}`;
     const begun = (this.#begun.get(process) ?? 0) + 1;
     this.#begun.set(process, begun);
@@ -248,7 +250,7 @@ function callOf(
         throw refused(
           file,
           line,
-          'a cas has no pair of values',
+          'the value of a cas is not a pair',
           'Write it as [old new], or [key [old new]].',
         );
       const [expected, next] = value;

@@ -14,7 +14,7 @@ import type { Line } from './lines.ts';
 const JSON_NOTATION: Notation = {
   word: (name) => `"${name}"`,
   remedy:
-    'A history in JSON has an object like {"process": 0, "type": "invoke", "f": "read", "value": null} for each operation.',
+    'Each operation in a JSON history must be an object such as {"process": 0, "type": "invoke", "f": "read", "value": null}.',
 };
 /** The names of transaction steps, which are keywords in EDN. */
 const STEPS: ReadonlySet<unknown> = new Set(['r', 'w', 'read', 'write', 'append']);

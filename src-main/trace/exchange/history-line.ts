@@ -85,7 +85,7 @@ export function isPair(value: Edn | undefined): value is [Edn, Edn] {
 /** Rejects a successful read that has no value. A missing value is not the same as nil. */
 export function demandResult(file: string, { number }: Line, { type, f }: HistoryOp, isGiven: boolean): void {
   if (type === 'ok' && GIVING.has(f) && !isGiven)
-    throw refused(file, number, `ends a ${f} and does not say what it gave`, 'Write the value, or nil.');
+    throw refused(file, number, `the ${f} completed without a value`, 'Add the returned value, or nil.');
 }
 
 /** Formats a value as plain text: strings without quotes, and keywords without the colon. */

@@ -8,7 +8,7 @@ import { refused } from './json-line.ts';
 import type { Line } from './lines.ts';
 import { loggedNs } from './logged-time.ts';
 
-const REMEDY = 'Leave it out, or write it as Jepsen does: 3 :invoke :cas [1 2].';
+const REMEDY = 'Remove the line, or use Jepsen’s format: 3 :invoke :cas [1 2].';
 /**
  * Matches `INFO  jepsen.util - 3 :invoke :cas [1 2]` or `… jepsen worker 3 - jepsen.print 3 :invoke :cas [1
  * 2]`, with a date earlier in the line. In `history.txt` the line starts with the process. Some versions put
@@ -69,7 +69,7 @@ function readLogLine(file: string, line: Line): HistoryOp | undefined {
     !(type instanceof Keyword && OP_TYPES.has(type.name)) ||
     !(f instanceof Keyword || typeof f === 'string')
   )
-    throw refused(file, line.number, 'begins like an operation, and is none', REMEDY);
+    throw refused(file, line.number, 'the line starts like an operation but is not a valid one', REMEDY);
   const timeNs = since === undefined ? undefined : Number(since);
   const op = {
     process: process.replace(/^:/, ''),

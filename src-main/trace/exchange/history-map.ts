@@ -67,7 +67,7 @@ export function opOf(
     );
   if (f === undefined) throw wrong(`${word('f')} is missing`);
   if (time !== undefined && timeNs === undefined)
-    throw wrong(`${word('time')} must be a whole number of nanoseconds`);
+    throw wrong(`${word('time')} must be an integer number of nanoseconds`);
   const op = {
     process: plain(process),
     type: type as HistoryOp['type'],

@@ -31,8 +31,8 @@ export function givenBy(named: string): Given {
   if (folder === undefined) return { files: [named], taken: undefined };
   const { files, name, runs } = findHistory(folder === '' ? '.' : folder);
   const [first, ...others] = files;
-  const what = others.length === 0 ? first : `${first} and those of the other clients`;
-  const text = `${what} ${others.length === 0 ? 'was' : 'were'} taken${runs === 1 ? '' : `, of the newest of ${runs} runs`}`;
+  const what = others.length === 0 ? first : `${first} and the files of the other clients`;
+  const text = `Using ${what}${runs === 1 ? '' : `, from the newest of ${runs} runs`}`;
   return { files, taken: { name, text: `${text}.` } };
 }
 

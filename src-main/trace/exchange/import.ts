@@ -64,12 +64,12 @@ async function importFiles(
   taken: Given['taken'],
   progress: (at: Progress) => void,
 ): Promise<ImportOutcome> {
-  if (first === undefined) throw new ExchangeRefused('No file was named to import. Name one.');
+  if (first === undefined) throw new ExchangeRefused('No file was given. Specify a file to import.');
   const { file, name } = first;
   const format = formatOf(file, asked === 'auto' ? undefined : asked);
   if (more.length > 0 && format !== 'server-logs')
     throw new NotOneRun(
-      `${name} is ${format}, of which one file makes one trace. Only the logs of a cluster's servers are imported together.`,
+      `${name} is in ${format} format, which is imported one file at a time. Only the server logs of a cluster can be imported together.`,
     );
   const read = (done: number, total: number): void => progress({ phase: 'reading', done, total });
   const { run, events, gaps } = await makeTrace(

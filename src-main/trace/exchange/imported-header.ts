@@ -29,7 +29,10 @@ export function importedHeader(job: ImportJob, origin: Origin): RunHeader {
         format,
         lines,
         ...notes,
-        startedAt: startedAt === undefined ? 'not known: that of the import' : 'of the first line',
+        startedAt:
+          startedAt === undefined
+            ? 'unknown, so the time of the import is used'
+            : 'the time of the first line',
       },
     },
     nodes,

@@ -72,10 +72,9 @@ function makeFolder(folder: string): void {
     mkdirSync(folder);
   } catch (error) {
     const why = reasonOf(error);
-    throw new ExchangeRefused(
-      `The trace cannot be made (${why}). Choose a folder that can be written, with space left.`,
-      { cause: error },
-    );
+    throw new ExchangeRefused(`Cannot create the trace (${why}). Choose a writable folder with free space.`, {
+      cause: error,
+    });
   }
 }
 
@@ -99,9 +98,8 @@ function insertRow(database: SqliteDatabase, table: NotedTable, row: NotedRow): 
       .run(columns.map((column) => row[column]));
   } catch (error) {
     const why = reasonOf(error);
-    throw new ExchangeRefused(
-      `A ${table} cannot be taken over (${why}). Export the trace again from where it came.`,
-      { cause: error },
-    );
+    throw new ExchangeRefused(`Cannot import a ${table} (${why}). Export the original trace again.`, {
+      cause: error,
+    });
   }
 }

@@ -27,7 +27,7 @@ export function parseJsonLine(
   { keepsNumbers = false }: { readonly keepsNumbers?: boolean } = {},
 ): Fields {
   if (depthExceeds(text, DEPTH_MAX))
-    throw refused(file, number, `is nested more than ${DEPTH_MAX} levels deep`, remedy);
+    throw refused(file, number, `the JSON is nested more than ${DEPTH_MAX} levels deep`, remedy);
   let value: unknown;
   try {
     if (keepsNumbers && MAYBE_LONG.test(text)) value = JSON.parse(text, keepNumber);
@@ -36,10 +36,10 @@ export function parseJsonLine(
     const { message } = error as Error;
     const column = /position (\d+)/.exec(message)?.[1];
     const where = column === undefined ? '' : ` (column ${Number(column) + 1})`;
-    throw refused(file, number, error instanceof ReservedName ? message : `is no JSON${where}`, remedy);
+    throw refused(file, number, error instanceof ReservedName ? message : `invalid JSON${where}`, remedy);
   }
   if (typeof value !== 'object' || value === null || Array.isArray(value))
-    throw refused(file, number, 'is no JSON object', remedy);
+    throw refused(file, number, 'expected a JSON object', remedy);
   return value as Fields;
 }
 
@@ -51,7 +51,7 @@ export function refused(file: string, line: number, what: string, remedy: string
 class ReservedName extends Error {}
 
 function refuseReserved(this: unknown, name: string, value: unknown): unknown {
-  if (RESERVED.has(name)) throw new ReservedName(`holds a field called ${name}`);
+  if (RESERVED.has(name)) throw new ReservedName(`the field name ${name} is not allowed`);
   return value;
 }
 

@@ -43,14 +43,15 @@ export function* jsonRecords(file: string, lines: Iterable<Line>, remedy: string
         depth = 1;
         from = at;
       } else if (!isBetween(character))
-        throw refused(file, number, `holds something that is no object at column ${at + 1}`, remedy);
+        throw refused(file, number, `expected a JSON object at column ${at + 1}`, remedy);
     }
     if (depth === 0) continue;
     begun = { number: begun?.number ?? number, text: `${begun?.text ?? ''}${text.slice(from)}\n` };
     // A JSON string cannot continue on the next line.
     if (isQuoted || begun.text.length > RECORD_LENGTH_MAX) break;
   }
-  if (begun !== undefined) throw refused(file, begun.number, 'begins an object that does not end', remedy);
+  if (begun !== undefined)
+    throw refused(file, begun.number, 'the object that starts here is never closed', remedy);
 }
 
 function isBetween(character: number): boolean {

@@ -126,7 +126,7 @@ function refusing<T>(file: string, read: () => T): T {
 
 function tooLong(file: string, number: number, lineBytesMax: number): ExchangeRefused {
   return new ExchangeRefused(
-    `${file}, line ${number}: is longer than ${lineBytesMax / 2 ** 20} MiB, as no line of such a file is. Export it again from where it came.`,
+    `${file}, line ${number}: the line is longer than the limit of ${lineBytesMax / 2 ** 20} MiB for this format. Export the file again from its source.`,
   );
 }
 
@@ -136,8 +136,8 @@ function openToRead(file: string): number {
     if (statSync(file).isFile()) return openSync(file, 'r');
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
-    const why = code === 'ENOENT' ? 'There is no such file.' : `It cannot be read (${message}).`;
+    const why = code === 'ENOENT' ? 'The file does not exist.' : `The file cannot be read (${message}).`;
     throw new ExchangeRefused(`${file}: ${why} Check its path and permissions.`);
   }
-  throw new ExchangeRefused(`${file} is no file that could be imported. Name a file.`);
+  throw new ExchangeRefused(`${file} is not a regular file. Specify a file to import.`);
 }

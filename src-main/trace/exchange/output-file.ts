@@ -20,7 +20,7 @@ export interface Output {
 /** @throws ExchangeRefused if the file exists and `force` is not set. */
 export function refuseExisting(file: string, force: boolean): void {
   if (!force && existsSync(file))
-    throw new ExchangeRefused(`${file} is there already. Choose another name, or replace it with --force.`);
+    throw new ExchangeRefused(`${file} already exists. Choose another name, or overwrite it with --force.`);
 }
 
 /**
@@ -33,7 +33,7 @@ export function refuseItself(out: string, traceFile: string): void {
     statSync(file, { bigint: true, throwIfNoEntry: false }),
   );
   if (there !== undefined && there.ino === trace?.ino && there.dev === trace.dev)
-    throw new ExchangeRefused(`${out} is the trace itself. Choose another name.`);
+    throw new ExchangeRefused(`${out} is the trace being exported. Choose another name.`);
 }
 
 /**
@@ -81,9 +81,7 @@ function openPart(part: string, file: string): BufferedOutput {
 
 function cannotWrite(file: string, error: unknown): ExchangeRefused {
   const why = reasonOf(error);
-  return new ExchangeRefused(
-    `${file} cannot be written (${why}). Choose a folder that can be, with space left.`,
-  );
+  return new ExchangeRefused(`Cannot write ${file} (${why}). Choose a writable folder with free space.`);
 }
 
 class BufferedOutput implements Output {
