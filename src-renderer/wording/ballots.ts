@@ -1,9 +1,9 @@
-/** Ballots where nobody leads, in words: who outbid whom, what was chosen, and why. Pure. */
+/** Describes basic Paxos ballots: which ballot preempted which, what was chosen, and why. Pure. */
 import type { BallotRow, NodeBallot, NodeState, ProtocolWords } from '../../src-main/api/index.ts';
 import { counted, milliseconds } from './figures.ts';
 import { formatDuration } from './time.ts';
 
-/** How it ended, or how far it has come: `outbid by 2.n1`, `put lamp on chosen`. */
+/** Returns a short label for a ballot's outcome or progress: `preempted by 2.n1`, `put lamp on is chosen`. */
 export function ballotOutcome({ end, by, value }: BallotRow, { number }: ProtocolWords): string {
   switch (end) {
     case 'chosen':
@@ -19,7 +19,7 @@ export function ballotOutcome({ end, by, value }: BallotRow, { number }: Protoco
   }
 }
 
-/** The whole story of a ballot, for the table and for the inspector. */
+/** Describes a ballot from start to finish, for the ballot table and the inspector. */
 export function ballotSentence(row: BallotRow, words: ProtocolWords): string {
   const { proposer, slot, end, by, pauseMs, value, begunNs, endedNs, reason } = row;
   const took = endedNs === null ? '' : ` after ${formatDuration(endedNs - begunNs)}`;
@@ -44,17 +44,20 @@ export function ballotSentence(row: BallotRow, words: ProtocolWords): string {
   }
 }
 
-/** A slot as its ballots decided it. */
+/** A summary of the ballots that competed for one slot. */
 export interface SlotContest {
   readonly slot: number;
   readonly fromNs: number;
-  /** Null while nothing is chosen. */
+  /** Null until a value is chosen. */
   readonly toNs: number | null;
   readonly chosen: BallotRow | null;
   readonly outbid: number;
 }
 
-/** By slot, in order: from its first ballot until a value was chosen. */
+/**
+ * Groups ballots by slot, in time order. Each contest lasts from the slot's first ballot until a value is
+ * chosen.
+ */
 export function contestsOf(ballots: readonly BallotRow[]): SlotContest[] {
   const bySlot = new Map<number, BallotRow[]>();
   for (const row of ballots) {
@@ -76,7 +79,7 @@ export function contestsOf(ballots: readonly BallotRow[]): SlotContest[] {
     .sort((a, b) => a.fromNs - b.fromNs);
 }
 
-/** The longest first: whoever has less room takes a shorter one. */
+/** Returns alternative titles for a contest, longest first. Callers use the longest one that fits. */
 export function contestTitles(
   { slot, chosen, outbid }: SlotContest,
   { number }: ProtocolWords,
@@ -96,7 +99,7 @@ export function contestTitles(
   return [`${what}; ${how}${fight}`, `${what}; ${how}`, what, name];
 }
 
-/** What a node's newest ballot has come to: `outbid by 5.n1`. */
+/** Describes the stage of a node's latest ballot: `preempted by 5.n1`. */
 export function stageWords({ stage, by }: NodeBallot, { number }: ProtocolWords): string {
   switch (stage) {
     case 'begun':
@@ -112,12 +115,12 @@ export function stageWords({ stage, by }: NodeBallot, { number }: ProtocolWords)
   }
 }
 
-/** The same for a node's box, which names the ballot and not its slot. */
+/** Like {@link stageWords}, but names a chosen slot, because a node's box shows only the ballot. */
 export function ownBallotWords(own: NodeBallot, words: ProtocolWords): string {
   return own.stage === 'chosen' ? `slot ${own.slot} chosen` : stageWords(own, words);
 }
 
-/** Two or more whose newest ballots are for one slot, of which none has decided it; null while there are none. */
+/** Returns the nodes that are competing for the next undecided slot, or null if there are fewer than two. */
 export function contendersIn(
   nodes: readonly Pick<NodeState, 'id' | 'status' | 'ownBallot' | 'commit'>[],
 ): { readonly slot: number; readonly nodes: readonly string[]; readonly highest: number } | null {

@@ -1,7 +1,7 @@
 import type { ClaimFigure, ClaimReport, ClaimVerdict } from '../../src-main/api/index.ts';
 import { formatMs, groupThousands } from './time.ts';
 
-/** How a verdict reads and looks; the sign tells it without the colour. */
+/** The symbol and colour of each claim verdict. The symbol conveys the verdict without relying on colour. */
 export const CLAIM_VERDICTS: Readonly<Record<ClaimVerdict, { sign: string; tone: string }>> = {
   holds: { sign: '✓', tone: 'text-ok' },
   'does not hold': { sign: '✗', tone: 'text-fault' },
@@ -10,7 +10,10 @@ export const CLAIM_VERDICTS: Readonly<Record<ClaimVerdict, { sign: string; tone:
   unknown: { sign: '?', tone: 'text-t2' },
 };
 
-/** `holds only when the broadcast takes under 5 ms`, `waits for Paxos; the rest holds`. */
+/**
+ * Describes a claim's verdict: `holds only when the broadcast takes under 5 ms`,
+ * `needs Paxos; the rest holds`.
+ */
 export function verdictWords({ verdict, when, waitsFor, measuredAt, measured }: ClaimReport): string {
   if (measuredAt === null) return 'not measured yet';
   if (verdict === 'holds only when') return `holds only when ${when ?? ''}`.trim();
@@ -23,7 +26,7 @@ function isMissed(measured: ClaimReport['measured']): boolean {
   return measured.some(({ met }) => met === false);
 }
 
-/** What is to be said of the verdict besides; null where it says all. */
+/** Returns further explanation of a claim's verdict, or null if none is needed. */
 export function verdictReason({ verdict, when, waitsFor, measuredAt, measured }: ClaimReport): string | null {
   if (measuredAt === null || verdict === 'holds only when') return null;
   if (verdict !== 'waits') return when === null ? null : `${when}.`;
@@ -35,14 +38,16 @@ export function verdictReason({ verdict, when, waitsFor, measuredAt, measured }:
 
 const NOT_WHOLE_MIN = 1e-6;
 
-/** What makes the verdict doubtful; null where nothing does. */
+/** Returns a warning if the verdict depends on an unreliable measurement, or null otherwise. */
 export function verdictDoubt({ measured }: ClaimReport): string | null {
   return measured.some(({ met, warning }) => met === false && warning !== null)
     ? 'It rests on a figure that the machine has spoilt. Measure it again while nothing else runs.'
     : null;
 }
 
-/** `843 ms`, `12 messages`, `3.1 %`, `1.2×`. What is counted is whole. */
+/**
+ * Formats a measured value with its unit: `843 ms`, `12 messages`, `3.1 %`, `1.2×`. Counts have no decimals.
+ */
 export function claimValue({ value, unit }: Pick<ClaimFigure, 'value' | 'unit'>): string {
   if (value === null) return '–';
   const isWhole = unit !== 'ms' && Math.abs(value - Math.round(value)) < NOT_WHOLE_MIN;
@@ -51,7 +56,7 @@ export function claimValue({ value, unit }: Pick<ClaimFigure, 'value' | 'unit'>)
   return unit === 'times' ? `${number}×` : `${number} ${unit}`;
 }
 
-/** `should be at most 1,500 ms`. */
+/** Formats the condition that a claim expects: `should be at most 1,500 ms`. */
 export function claimDemand(wanted: string): string {
   const grouped = wanted.replace(/\d{4,}/g, (digits) => groupThousands(Number(digits)));
   return `should be ${grouped.replace(/ times$/, '×')}`;
@@ -65,7 +70,7 @@ const TALLY: readonly (readonly [ClaimVerdict, string, string])[] = [
   ['unknown', 'unknown', 'unknown'],
 ];
 
-/** How many claims came to each verdict that there is: `5 hold`. */
+/** Counts the claims per verdict, such as `5 hold`. Verdicts with no claims are omitted. */
 export function tallyOf(claims: readonly ClaimReport[]): { verdict: ClaimVerdict; text: string }[] {
   const measured = claims.filter(({ measuredAt }) => measuredAt !== null);
   const tally = TALLY.flatMap(([verdict, one, many]) => {
@@ -76,7 +81,9 @@ export function tallyOf(claims: readonly ClaimReport[]): { verdict: ClaimVerdict
   return left === 0 ? tally : [...tally, { verdict: 'unknown', text: `${left} not measured yet` }];
 }
 
-/** The figure that a table has room for: the first that the claim demands something of. */
+/**
+ * Picks the one metric to show in a table row: the first that failed, or else the first with an expectation.
+ */
 export function leadingFigure({ measured }: ClaimReport): ClaimFigure | undefined {
   return (
     measured.find(({ met }) => met === false) ?? measured.find(({ wanted }) => wanted !== null) ?? measured[0]

@@ -1,4 +1,7 @@
-/** The durations of an election as text. Every view uses these functions, so that all views show the same numbers. Pure. */
+/**
+ * Formats the durations of an election. Every view uses these functions, so that they all show the same
+ * numbers. Pure.
+ */
 import {
   certaintyOf,
   FULL_COVERAGE,
@@ -13,19 +16,22 @@ import type { Coverage, ElectionRow, LeaderlessRow, ProtocolWords } from '../../
 import { elapsed } from './figures.ts';
 import { groupThousands } from './time.ts';
 
-/** The headline number of an election, its leaderless time: `493 ms`, `at least 59.3 s`, `unknown`. */
+/** Formats an election's leaderless time: `493 ms`, `at least 59.3 s` or `unknown`. */
 export function leaderlessText(election: ElectionRow, coverage: Coverage = FULL_COVERAGE): string {
   return measureText('leaderless', coverage, leaderlessMs(election), (ms) => elapsed(ms * 1e6));
 }
 
-/** `493 ms without a leader`. */
+/** Returns the headline for an election: `493 ms without a leader`. */
 export function electionHeadline(election: ElectionRow, coverage: Coverage = FULL_COVERAGE): string {
   if (certaintyOf('leaderless', coverage, leaderlessMs(election)) === 'unknown')
     return 'leaderless time unknown';
   return `${leaderlessText(election, coverage)} without a leader`;
 }
 
-/** Detection, campaign and first commit in milliseconds, without the unit. They are rounded so that they add up to the leaderless time. */
+/**
+ * Formats the detection, campaign and first-commit times in milliseconds, without a unit. They are rounded so
+ * that they add up to the leaderless time.
+ */
 export function electionParts(election: ElectionRow): {
   detection: string;
   campaign: string;
@@ -39,7 +45,10 @@ export function electionParts(election: ElectionRow): {
   return { detection, campaign, commit };
 }
 
-/** `493 ms = 231 detect + 255 campaign, 1 split + 7 commit`. If the total is not exact, the parts do not add up to it, and only the headline is given. */
+/**
+ * Formats the leaderless time as a sum: `493 ms = 231 detect + 255 campaign, 1 split + 7 commit`. If the
+ * total is not exact, returns only the headline.
+ */
 export function electionSum(
   election: ElectionRow,
   words: ProtocolWords = RAFT_WORDS,
@@ -55,7 +64,11 @@ export function electionSum(
   return `${total} = ${detection}${unit} detect + ${campaign}${unit} campaign${split}${tail}`;
 }
 
-/** The time from the election to the first commit, or why there is none. @param time that time as text */
+/**
+ * Returns the time from the election to the first commit, or the reason why there is none.
+ *
+ * @param time That time, already formatted.
+ */
 export function firstCommitText(
   election: ElectionRow,
   time: string,
@@ -67,22 +80,22 @@ export function firstCommitText(
   return election.firstCommitNs === null ? 'never' : words.nothingToCommit;
 }
 
-/** The term of an election. An imported trace has term 0 where no log line gives the term. */
+/** Formats an election's term. In an imported trace, term 0 means that no log line gives the term. */
 export function electionTerm({ term }: ElectionRow, words: ProtocolWords): string {
   return term === 0 ? 'unknown' : words.number(term);
 }
 
-/** `term 5`, or `an unknown term`. */
+/** Formats an election's term with its name: `term 5` or `an unknown term`. */
 export function electionTermName({ term }: ElectionRow, words: ProtocolWords): string {
   return term === 0 ? termText(term) : words.named(term);
 }
 
-/** The nodes that voted for the leader, as far as the trace records them. */
+/** Lists the nodes that voted for the leader, as far as the trace records them. */
 export function votersText({ voters }: ElectionRow, coverage: Coverage): string {
   return measureText('voters', coverage, voters.length, () => voters.join(', '));
 }
 
-/** Leaderless time that ended without an election: `812 ms, no election`. */
+/** Formats a leaderless period that ended without an election: `812 ms, no election`. */
 export function interruptionSum(
   { fromNs, toNs, endedBy }: LeaderlessRow,
   words: ProtocolWords = RAFT_WORDS,
@@ -92,7 +105,7 @@ export function interruptionSum(
   return `${time}, no election${endedBy === 'quorum' ? `, ${words.nothingToCommit}` : ''}`;
 }
 
-/** Rounds parts so that their sum is the rounded sum of the parts (largest remainder). */
+/** Rounds numbers so that they add up to their rounded total (the largest remainder method). */
 export function roundParts(parts: readonly number[], decimals: number): number[] {
   const unit = 10 ** decimals;
   const scaled = parts.map((part) => part * unit);

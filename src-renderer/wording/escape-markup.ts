@@ -8,7 +8,7 @@ const ENTITIES: Readonly<Record<string, string>> = {
   "'": '&#39;',
 };
 
-/** Makes any text safe as the content of an HTML or SVG element, or as a quoted attribute value. */
+/** Escapes text for use in an HTML or SVG element, or in a quoted attribute value. */
 export function escaped(text: string): string {
   return replaceUnprintable(text).replace(/[&<>"']/g, (character) => ENTITIES[character] ?? character);
 }

@@ -1,15 +1,15 @@
-/** An event's details as names and values. Pure. */
+/** Lists an event's fields as names and values for the inspector. Pure. */
 import { describeMembers, RAFT_WORDS, valueInWords } from '../../src-main/api/index.ts';
 import type { EventDetail, ProtocolWords, TraceEvent, Via } from '../../src-main/api/index.ts';
 import type { Fact } from './message-fields.ts';
 
 const HEAD = new Set(['source', 'incarnation', 'seq', 'atNs', 'step', 'cause', 'kind']);
-/** How an event is known that its source did not record itself. */
+/** Describes how an imported event was obtained. */
 const VIA_WORDS: Readonly<Record<Via, string>> = {
   log: 'told by its log',
   derived: 'worked out from what others told',
 };
-/** Shown by the message's own inspector. */
+/** Long fields, which the message inspector shows instead. */
 const LONG = new Set(['body', 'entries', 'log']);
 
 export function eventFacts(event: TraceEvent, words: ProtocolWords = RAFT_WORDS): Fact[] {
@@ -30,13 +30,16 @@ function isTerm({ kind }: TraceEvent, name: string): boolean {
   return name === 'term' || name === 'ballot' || (kind === 'term' && (name === 'from' || name === 'to'));
 }
 
-/** A value is accepted in one ballot and may have been proposed in an earlier one. */
+/**
+ * Returns the label for a term field. A Paxos value may be accepted in a later ballot than the one in which
+ * it was first proposed.
+ */
 function termName({ kind }: TraceEvent, name: string, words: ProtocolWords): string {
   if (name !== 'term') return name;
   return kind === 'accept' || kind === 'choose' ? 'first proposed in' : words.term;
 }
 
-/** A sentence for an event that would be told badly field by field; undefined for any other. */
+/** Formats the fields that need special treatment. Returns undefined for all others. */
 function tellingWords(event: TraceEvent, name: string, { roles }: ProtocolWords): string | undefined {
   if (name === 'via') return event.via && VIA_WORDS[event.via];
   if (event.kind === 'role') return name === 'from' || name === 'to' ? roles[event[name]] : undefined;
@@ -45,7 +48,7 @@ function tellingWords(event: TraceEvent, name: string, { roles }: ProtocolWords)
   return undefined;
 }
 
-/** `tookNs` → `took`, `lastIndex` → `last index`. */
+/** Turns a field name into a label: `tookNs` → `took`, `lastIndex` → `last index`. */
 function fieldWords(name: string): string {
   if (name === 'via') return 'known';
   return name
@@ -71,7 +74,10 @@ function valueWords(name: string, value: unknown, words: ProtocolWords): string 
     .join(', ');
 }
 
-/** A `send` and what happens to its copy are one message: the inspector shows that message rather than the event. */
+/**
+ * Returns the id of the message that an event belongs to, or null. The inspector shows that message instead
+ * of the event.
+ */
 export function messageOf({ id, event }: EventDetail): string | null {
   if (event.kind === 'send') return id;
   return event.kind === 'arrive' || event.kind === 'deliver' || event.kind === 'drop' ? event.message : null;

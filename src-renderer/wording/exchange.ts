@@ -1,9 +1,9 @@
 import type { TextFormat, Transfer } from '../../src-main/api/index.ts';
 
-/** How a run can be handed over. `other`: in one of the formats below. */
+/** The ways to export a run. `other` means one of the formats below. */
 export type Way = 'qlab' | 'report' | 'link' | 'other';
 
-/** Each way, and what it takes to open what comes of it. The first one is the usual. */
+/** The export options, each with what is needed to open the result. The first is the default. */
 export const WAYS: readonly { way: Way; title: string; needs: string }[] = [
   {
     way: 'qlab',
@@ -25,7 +25,7 @@ export const WAYS: readonly { way: Way; title: string; needs: string }[] = [
   { way: 'other', title: 'Another format', needs: 'For other tools, spreadsheets and notebooks.' },
 ];
 
-/** What each format holds and what opens it, in the order in which they are offered. */
+/** Describes each export format and how to open it, in display order. */
 export const FORMAT_WORDS: readonly { format: TextFormat; title: string; purpose: string }[] = [
   {
     format: 'ndjson',
@@ -71,7 +71,7 @@ const PHASES: Readonly<Record<Transfer['phase'], string>> = {
   writing: 'writing',
 };
 
-/** Some work is done in one piece, and has no share to tell. */
+/** Describes the progress of an import or export. Some phases report no percentage. */
 export function transferWords({ phase, share }: Transfer): string {
   return share === 0 ? `${PHASES[phase]}…` : `${PHASES[phase]}, ${Math.floor(share * 100)} %`;
 }

@@ -2,22 +2,25 @@ import { allLinks, DOWN_TYPES, keepsMessages } from '../../src-main/api/index.ts
 import type { ActiveFault, Command, FaultRow, Nanoseconds, NodeState } from '../../src-main/api/index.ts';
 import { targetWords } from './targets.ts';
 
-/** One thing that is broken now, in words, and the command that mends it. */
+/** An active fault or unavailable node, with its description and the command that heals it. */
 export interface Breakage {
   key: string;
   text: string;
-  /** When it ends by itself; null where somebody has to end it. */
+  /** When the fault expires, or null if it lasts until it is healed. */
   untilNs: Nanoseconds | null;
-  /** What to select to learn about it: its fault; null for a node. */
+  /** The id of the fault to select for details, or null if the item is a node. */
   fault: string | null;
-  /** `Restart n1`; null where nothing mends it alone. */
+  /** The action that heals it, such as `Restart n1`, or null if no single command does. */
   remedy: { title: string; command: Command } | null;
 }
 
-/** The status of the node says what these did. */
+/** Fault types whose effect is already shown by the node's status. */
 const BY_STATUS: ReadonlySet<string> = new Set([...DOWN_TYPES, 'pause', 'crash']);
 
-/** The whole cluster goes one message at a time: every clock stands still, and nothing passes by itself between nodes that run. */
+/**
+ * True if the cluster is in step-by-step mode: every clock is frozen, and all messages between running nodes
+ * are held.
+ */
 export function isFrozen(
   nodes: readonly Pick<NodeState, 'id' | 'status'>[],
   faults: readonly Pick<ActiveFault, 'type' | 'targets' | 'parameters'>[],
@@ -35,12 +38,12 @@ export function isFrozen(
   );
 }
 
-/** A hold of some types of messages is a fault of its own. */
+/** True if the fault holds all message types. A hold on specific types is a separate fault. */
 function holdsAll({ type, parameters }: Pick<ActiveFault, 'type' | 'parameters'>): boolean {
   return type === 'hold' && !('messages' in parameters);
 }
 
-/** Broken nodes first, in order; then faults that act on anything else. */
+/** Lists the nodes that are down or paused, in order, followed by all other active faults. */
 export function breakages(nodes: readonly NodeState[], faults: readonly ActiveFault[]): Breakage[] {
   const list: Breakage[] = [];
   const frozen = isFrozen(nodes, faults);
@@ -74,7 +77,7 @@ export function breakages(nodes: readonly NodeState[], faults: readonly ActiveFa
       remedy: { title: 'Let the cluster go on', command: { kind: 'stepping', on: false } },
     });
   for (const fault of faults) {
-    // What stepping is made of.
+    // Skip the faults that implement step-by-step mode.
     if (frozen && (fault.type === 'clock-freeze' || holdsAll(fault))) continue;
     if (BY_STATUS.has(fault.type) && fault.targets.every((target) => mentioned.has(target))) continue;
     list.push({
@@ -88,7 +91,10 @@ export function breakages(nodes: readonly NodeState[], faults: readonly ActiveFa
   return list;
 }
 
-/** `n1 killed`; where more than its process suffered, what: `n1 down: wiped disk`. */
+/**
+ * Describes a node that is down or paused: `n1 killed`. Names the fault if it affects more than the process:
+ * `n1 down: wiped disk`.
+ */
 function nodeText(node: NodeState, cause: ActiveFault | undefined): string {
   const plain = cause === undefined || ['kill', 'stop', 'pause', 'crash'].includes(cause.type);
   return plain ? `${node.id} ${node.status}` : `${node.id} down: ${faultWhat(cause)}`;
@@ -101,15 +107,18 @@ export function untilOf(fault: Pick<ActiveFault, 'startedNs' | 'parameters'>): N
 
 type Told = Pick<FaultRow, 'type' | 'targets' | 'parameters'>;
 
-/** `kill n1`, `delay 200 ± 40 ms n1 → n2`, `partition n1 | n2 n3`. */
+/**
+ * Returns a fault's title, including its targets: `kill n1`, `delay 200 ± 40 ms n1 → n2`,
+ * `partition n1 | n2 n3`.
+ */
 export function faultTitle(fault: Told): string {
   const what = faultWhat(fault);
-  // The shape of a partition says who is cut off better than its links do.
+  // A partition's shape shows which nodes are separated more clearly than its links do.
   if (fault.type === 'partition' && what !== 'partition') return what;
   return `${what} ${targetWords(fault.targets)}`.trim();
 }
 
-/** What is done, without to whom: `loss 20 % of RequestVote`. */
+/** Describes a fault without its targets: `loss 20% of RequestVote`. */
 export function faultWhat({ type, parameters }: Pick<Told, 'type' | 'parameters'>): string {
   const of = new Parameters(parameters);
   const words = together(type.replaceAll('-', ' '), measure(type, of));
@@ -170,7 +179,7 @@ function prefixed(word: string, text: string): string {
   return text === '' ? '' : `${word} ${text}`;
 }
 
-/** The parameters of a recorded fault, whoever recorded it: what is not of the expected form is left out. */
+/** Reads the parameters of a recorded fault. They are untrusted, so values of the wrong type are omitted. */
 class Parameters {
   readonly #of: Record<string, unknown>;
   constructor(parameters: object) {
@@ -205,7 +214,7 @@ class Parameters {
   }
 }
 
-/** `200 ± 40 ms`. */
+/** Formats a delay distribution: `200 ± 40 ms`. */
 function spread(of: Parameters): string {
   switch (of.text('kind')) {
     case 'fixed':
@@ -230,7 +239,7 @@ function typeWords(types: readonly string[]): string {
   return types.length > TYPES_SHOWN ? `${shown} and ${types.length - TYPES_SHOWN} more` : shown;
 }
 
-/** Every parameter by itself, as it was given: names as scenarios write them. */
+/** Lists each parameter of a fault under the name that scenarios use for it. */
 export function parameterFacts(parameters: object): { name: string; value: string }[] {
   return Object.entries(parameters as Record<string, unknown>).map(([name, value]) => ({
     name,
@@ -242,7 +251,7 @@ export function parameterLines(parameters: object): string[] {
   return parameterFacts(parameters).map(({ name, value }) => `${name} ${value}`);
 }
 
-/** `normal, meanMs 200, deviationMs 40`; `RequestVote, PreVote`. */
+/** Formats a parameter value: `normal, meanMs 200, deviationMs 40` or `RequestVote, PreVote`. */
 function plain(value: unknown): string {
   if (Array.isArray(value)) return value.map(plain).join(', ');
   if (typeof value !== 'object' || value === null) return String(value);

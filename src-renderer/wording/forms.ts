@@ -1,4 +1,7 @@
-/** The forms in which the window draws: its legends name them, and the tables of the manual tell them in full. */
+/**
+ * The symbols that the UI draws. Legends show their short names, and tables in the manual show their full
+ * descriptions.
+ */
 import type { Command, NodeState, ProtocolWords } from '../../src-main/api/index.ts';
 
 interface RoleForm {
@@ -7,7 +10,7 @@ interface RoleForm {
   readonly lane: string;
 }
 
-/** By role, then by what may stand in its place. */
+/** The symbols for each role, and for the statuses that are shown instead of a role. */
 export const ROLE_FORMS: Readonly<Record<NodeState['role'] | 'paused' | 'down', RoleForm>> = {
   leader: { role: 'leader', cluster: 'star', lane: 'high bar with a star' },
   candidate: { role: 'candidate', cluster: 'dashed circle', lane: 'hatched bar' },
@@ -20,21 +23,21 @@ export const ROLE_FORMS: Readonly<Record<NodeState['role'] | 'paused' | 'down', 
 };
 
 interface Form {
-  /** As the legend calls it. */
+  /** The label in the legend. */
   readonly word: string;
   readonly looks: string;
   readonly means: string;
 }
 
-/** One that the legend draws. */
+/** A symbol that the legend can draw. */
 export interface DrawnForm extends Form {
   readonly tone: string;
   readonly path: string;
-  /** The command that makes such a mark; not every protocol has it. */
+  /** The command that produces this mark, which not every protocol supports. */
   readonly command?: Command['kind'];
 }
 
-/** Where nobody leads. */
+/** The symbols for basic Paxos ballots. */
 export const BALLOT_FORMS: readonly DrawnForm[] = [
   {
     word: 'ballot; solid: its value is chosen',
@@ -60,7 +63,7 @@ export const BALLOT_FORMS: readonly DrawnForm[] = [
   },
 ];
 
-/** Between the lanes and above them. */
+/** The symbols drawn between and above the timeline lanes. */
 export const TIMELINE_FORMS: readonly DrawnForm[] = [
   {
     word: 'message',
@@ -92,7 +95,7 @@ export const TIMELINE_FORMS: readonly DrawnForm[] = [
   },
 ];
 
-/** On the line under each lane. */
+/** Returns the symbols drawn on the line under each timeline lane. */
 export function laneForms(words: Pick<ProtocolWords, 'commitRises'>): readonly DrawnForm[] {
   return [
     {
@@ -137,7 +140,7 @@ export function laneForms(words: Pick<ProtocolWords, 'commitRises'>): readonly D
   ];
 }
 
-/** Cells of the grid of slots; `mark` is the class that draws one. */
+/** The cell styles in the slot grid. `mark` is the CSS class that draws each one. */
 export const SLOT_FORMS: readonly (Form & { readonly mark: string })[] = [
   {
     word: 'accepted',

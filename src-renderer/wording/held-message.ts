@@ -1,4 +1,4 @@
-/** What a message that waits would do to the node that is to have it, if it came in now. Pure. */
+/** Predicts what a held message would do to its receiver if it were delivered now. Pure. */
 import { hasBallots, wordsOf } from '../../src-main/api/index.ts';
 import type { MessageDetail, NodeState, Term } from '../../src-main/api/index.ts';
 import { count } from './figures.ts';
@@ -10,7 +10,7 @@ export type Receiver = Pick<
   'id' | 'term' | 'votedFor' | 'lastIndex' | 'commit' | 'log' | 'snapshot'
 >;
 
-/** `n2 votes for n1`: a sentence without its point. */
+/** Describes the effect of delivering a message, as a sentence without a full stop: `n2 votes for n1`. */
 export function wouldDo(message: MessageDetail, to: Receiver, protocol = 'raft'): string {
   const words = wordsOf(protocol);
   const { from, term, type, body } = message;
@@ -67,7 +67,7 @@ export function wouldDo(message: MessageDetail, to: Receiver, protocol = 'raft')
   }
 }
 
-/** Whoever has promised or entered a higher one says so, and does nothing else. */
+/** Describes the rejection of a message from an older term or ballot. */
 function refusesLate({ id, term }: Receiver, protocol: string): string {
   return `${id} refuses: it ${hasBallots(protocol) ? 'has promised' : 'is in'} ${wordsOf(protocol).named(term)}`;
 }
@@ -102,7 +102,7 @@ function hears(from: string, { id }: Receiver): string {
   return `${id} hears that ${from} leads`;
 }
 
-/** The node holds another entry at one of these places. */
+/** True if the node has a conflicting entry at one of these indexes. */
 function differs({ first, last, term }: EntryRun, { log }: Receiver): boolean {
   return log.some((held) => held.first <= last && held.last >= first && held.term !== term);
 }
@@ -111,7 +111,9 @@ function lastTerm({ log, snapshot }: Receiver): Term {
   return log.at(-1)?.term ?? snapshot?.term ?? 0;
 }
 
-/** `entry 5`, `entries 5 to 7`; empty where there are none. */
+/**
+ * Formats a range of log positions: `entry 5`, `entries 5 to 7`. Returns an empty string if there are none.
+ */
 function places(runs: readonly EntryRun[], one: string, several: string): string {
   const [first, last] = [runs[0]?.first, runs.at(-1)?.last];
   if (first === undefined || last === undefined) return '';

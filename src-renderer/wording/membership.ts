@@ -3,8 +3,9 @@ import { RAFT_WORDS, standingOf } from '../../src-main/api/index.ts';
 import { count } from './figures.ts';
 
 /**
- * The configuration that the cluster goes by, as far as can be seen: that of the leader of the highest term, alive or not; without a
- * leader the newest that anybody knows committed.
+ * Returns the cluster's active configuration, as far as it can be determined. This is the configuration of
+ * the leader with the highest term, even if it has crashed. Without a leader, it is the latest configuration
+ * that any node knows to be committed.
  */
 export function configurationOf(nodes: readonly NodeState[]): ConfigurationInForce | null {
   let leader: NodeState | null = null;
@@ -19,7 +20,7 @@ export function configurationOf(nodes: readonly NodeState[]): ConfigurationInFor
   return leader?.configuration ?? newest;
 }
 
-/** Committed ones before others, then by entry. */
+/** Ranks configurations: committed ones highest, then by log index. */
 function rank({ index, committed }: ConfigurationInForce): number {
   return (committed === false ? 0 : Number.MAX_SAFE_INTEGER / 2) + (index ?? 0);
 }
@@ -32,7 +33,10 @@ const STANDINGS: Record<Standing, string | null> = {
   outsider: 'no member',
 };
 
-/** What a node's role does not tell of its part in the cluster: `joining`, `leaving`, `left`, `no member`; null for the usual. */
+/**
+ * Returns a label for an unusual membership status: `joining`, `leaving`, `left` or `not a member`. Returns
+ * null for ordinary voters and learners.
+ */
 export function standingWord(node: NodeState, inForce: ConfigurationInForce | null): string | null {
   if (inForce === null) return null;
   const standing = standingOf(inForce.configuration, node.id);
@@ -44,7 +48,10 @@ export function isOutsider(node: NodeState, inForce: ConfigurationInForce | null
   return inForce !== null && standingOf(inForce.configuration, node.id) === 'outsider';
 }
 
-/** `committed in entry 14`, `entry 14, not committed yet`, `as the cluster began`. */
+/**
+ * Describes where a configuration comes from: `entry 14, committed`, `entry 14, not committed yet` or
+ * `the start of the cluster`.
+ */
 export function originWords(
   { index, committed }: ConfigurationInForce,
   words: ProtocolWords = RAFT_WORDS,

@@ -1,11 +1,14 @@
-/** The messages beyond Figure 2 in words: PreVote, TimeoutNow, InstallSnapshot, ReadIndex and their answers. Pure. */
+/**
+ * Describes the Raft messages that are not in Figure 2 of the paper: PreVote, TimeoutNow, InstallSnapshot,
+ * ReadIndex and their replies. Pure.
+ */
 import { describeMembers } from '../../src-main/api/index.ts';
 import type { Configuration, EventDetail, MessageDetail } from '../../src-main/api/index.ts';
 import { bytes as size, count } from './figures.ts';
 import { flagOf, numberOf, position, textOf } from './message-fields.ts';
 import type { Explanation, Fact, Fields } from './message-fields.ts';
 
-/** The body's fields with what they mean; undefined for a type that is not one of these. */
+/** Returns the labelled fields of an extension message, or undefined for any other type. */
 export function extensionFacts({ type, body }: MessageDetail): Fact[] | undefined {
   switch (type) {
     case 'PreVote':
@@ -38,7 +41,7 @@ export function extensionFacts({ type, body }: MessageDetail): Fact[] | undefine
   }
 }
 
-/** The facts of RequestVote and of PreVote. */
+/** Returns the labelled fields of a RequestVote or PreVote. */
 export function voteRequestFacts(body: object): Fact[] {
   const facts = [
     { name: 'last log', value: position(numberOf(body, 'lastLogIndex'), numberOf(body, 'lastLogTerm')) },
@@ -75,7 +78,7 @@ function countOf(body: object, field: string): string {
   return value === undefined ? 'unknown' : count(value);
 }
 
-/** Why it was sent and answered as it was; undefined for a type that is not one of these. */
+/** Explains an extension message and its reply. Returns undefined for any other type. */
 export function explainExtension(
   message: MessageDetail,
   effects: readonly EventDetail[],

@@ -1,4 +1,4 @@
-/** Fields of a message's body, which comes from a trace and may be anything. Pure. */
+/** Reads fields from a message body, which comes from a trace and is untrusted. Pure. */
 import { RAFT_WORDS } from '../../src-main/api/index.ts';
 import type { ProtocolWords } from '../../src-main/api/index.ts';
 
@@ -12,9 +12,9 @@ export interface Fact {
 export interface Explanation {
   readonly title: string;
   readonly text: string;
-  /** Sections of the protocol's paper: of Raft's the extended version, or Paxos Made Simple. */
+  /** The relevant sections of the protocol's paper: the extended Raft paper, or Paxos Made Simple. */
   readonly sections: readonly string[];
-  /** Sections of Ongaro's dissertation. */
+  /** The relevant sections of Ongaro's dissertation. */
   readonly dissertation?: readonly string[];
 }
 
@@ -30,7 +30,7 @@ export function flagOf(body: object, field: string): boolean {
   return (body as Fields)[field] === true;
 }
 
-/** `1353 @ term 3`; before the first entry: `empty`. */
+/** Formats a log position as `1353 @ term 3`, or as `empty` for index 0. */
 export function position(
   index: number | undefined,
   term: number | undefined,

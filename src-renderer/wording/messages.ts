@@ -1,4 +1,7 @@
-/** A message in words: what it says, and why it was answered as it was, with the paper's section. Those of Raft's Figure 2 stand here. Pure. */
+/**
+ * Explains a message and its reply, citing the relevant section of the paper. The messages in Figure 2 of the
+ * Raft paper are handled here. Pure.
+ */
 import { hasBallots, protocolName, valueInWords, wordsOf } from '../../src-main/api/index.ts';
 import type { EventDetail, MessageDetail } from '../../src-main/api/index.ts';
 import { explainExtension, extensionFacts, voteRequestFacts } from './message-extensions.ts';
@@ -6,7 +9,7 @@ import { flagOf, numberOf, position, textOf } from './message-fields.ts';
 import type { Explanation, Fact, Fields } from './message-fields.ts';
 import { explainPaxos, paxosFacts } from './paxos-messages.ts';
 
-/** The body's fields under the names a reader of the paper expects. */
+/** Returns a message's fields, labelled with the terms used in the paper. */
 export function bodyFacts(message: MessageDetail, protocol = 'raft'): Fact[] {
   if (hasBallots(protocol)) return paxosFacts(message, wordsOf(protocol));
   const { body } = message;
@@ -39,7 +42,7 @@ export function bodyFacts(message: MessageDetail, protocol = 'raft'): Fact[] {
   }
 }
 
-/** The round of heartbeats that reads and the leader's lease wait for. */
+/** Returns the heartbeat round, which confirms reads and renews the leader's lease. */
 function roundFact(body: object): Fact[] {
   const round = numberOf(body, 'round');
   return round === undefined ? [] : [{ name: 'round', value: String(round) }];
@@ -49,14 +52,14 @@ function otherFacts(body: object): Fact[] {
   return Object.entries(body).map(([name, value]) => ({ name, value: valueInWords(value).slice(0, 200) }));
 }
 
-/** A run of entries of one term that a message carries. */
+/** A range of entries with the same term in a message. */
 export interface EntryRun {
   readonly first: number;
   readonly last: number;
   readonly term: number;
 }
 
-/** The entries that an AppendEntries carries; a recorded body says only which. */
+/** Returns the ranges of entries in a message. A recorded body holds only their indexes and terms. */
 export function entriesOf(message: MessageDetail): EntryRun[] {
   const entries = (message.body as Fields)['entries'];
   if (typeof entries !== 'object' || entries === null) return [];
@@ -71,7 +74,7 @@ export function entriesOf(message: MessageDetail): EntryRun[] {
   });
 }
 
-/** Why this message ended as it did and was answered as it was; `effects` are the events that it caused. */
+/** Explains a message's outcome and reply. `effects` are the events that the message caused. */
 export function explainMessage(
   message: MessageDetail,
   effects: readonly EventDetail[],

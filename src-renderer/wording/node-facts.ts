@@ -3,7 +3,7 @@ import type { NodeState, ProtocolWords } from '../../src-main/api/index.ts';
 import { stageWords } from './ballots.ts';
 import { count, milliseconds, span } from './figures.ts';
 
-/** A node's process, vote, log and disk at a moment as names and values. */
+/** Lists a node's process, vote, log and disk state at a point in time, as pairs of label and value. */
 export function nodeFacts(
   node: NodeState,
   atNs: number,
@@ -36,7 +36,8 @@ export function nodeFacts(
     ['durable to', indexText(node, 'durableIndex')],
     ['last sync', node.lastSyncNs === null ? '—' : milliseconds(node.lastSyncNs / 1e6)],
   );
-  // A leader's message puts the deadline off without a word in the trace, so a follower's is the earliest.
+  // A message from the leader resets a follower's timer without a trace event, so the recorded deadline is
+  // only a lower bound.
   const leftNs = (node.electionDeadlineNs ?? 0) - atNs;
   if (node.status === 'running' && node.role !== 'leader' && leftNs > 0)
     facts.push(['times out', `in ${span(leftNs)}${node.role === 'follower' ? ' at the earliest' : ''}`]);
@@ -51,7 +52,7 @@ export function nodeFacts(
   return facts;
 }
 
-/** A place in the node's log, or a dash where the recording does not tell. */
+/** Formats one of a node's log indexes, or returns a dash if the trace does not record it. */
 export function indexText(
   node: Parameters<typeof toldIndex>[0],
   name: Parameters<typeof toldIndex>[1],
@@ -60,14 +61,14 @@ export function indexText(
   return index === null ? '—' : count(index);
 }
 
-/** The last entry that was applied, or a dash where the recording does not tell. */
+/** Formats a node's applied index, or returns a dash if the trace does not record it. */
 export function appliedText(node: NodeState): string {
   const applied = appliedOf(node);
   return applied === null ? '—' : count(applied);
 }
 
 export function processWords({ pid, incarnation, port, status }: NodeState): string {
-  // A node that runs has a process, even where the recording does not tell which.
+  // A running node has a process, even if the trace does not record its pid.
   if (pid === null) return status === 'running' ? `not known, incarnation ${incarnation}` : 'none';
   return `pid ${pid}, incarnation ${incarnation}${port ? `, port ${port}` : ''}`;
 }
@@ -77,7 +78,7 @@ function votesName({ role }: NodeState, { votes }: ProtocolWords): string {
   return role === 'candidate' ? `${votes} so far` : 'elected by';
 }
 
-/** What a log holds, and what it has let go of. */
+/** Describes the range of entries in a node's log, and whether a snapshot precedes it. */
 export function logWords(
   { lastIndex, compacted, logUntold }: NodeState,
   words: ProtocolWords = RAFT_WORDS,
@@ -91,7 +92,7 @@ export function logWords(
   return compacted === 0 ? held : `${held}, before that a snapshot`;
 }
 
-/** The trace says when a lease is gained and lost, not each time that it is renewed. */
+/** Describes a leader's lease. The trace records when a lease is acquired and lost, but not its renewals. */
 function leaseWords({ lease }: NodeState, atNs: number): string {
   if (lease === null) return 'none';
   return `held for ${span(Math.max(0, atNs - lease.sinceNs))}, ${milliseconds(lease.forMs)} each`;

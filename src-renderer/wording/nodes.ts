@@ -9,7 +9,7 @@ export function isDown(node: Pick<NodeState, 'status'>): boolean {
   return DOWN.has(node.status);
 }
 
-/** One word: its role while it runs, else what became of it. */
+/** Returns a node's role if it is running, and its status otherwise. */
 export function roleWord(
   node: Pick<NodeState, 'status' | 'role'>,
   words: ProtocolWords = RAFT_WORDS,
@@ -18,7 +18,7 @@ export function roleWord(
   return node.status === 'absent' ? 'not started' : node.status;
 }
 
-/** `leader of term 5 for 0.4 s`, `killed 0.9 s ago`. */
+/** Describes a node's state and its duration: `leader of term 5 for 0.4 s`, `killed 0.9 s ago`. */
 export function nodeSentence(node: NodeState, atNs: number, words: ProtocolWords = RAFT_WORDS): string {
   const since = (ns: number): string => span(Math.max(0, atNs - ns));
   const standing = words.roleIn(node.role, node.term);
@@ -29,7 +29,7 @@ export function nodeSentence(node: NodeState, atNs: number, words: ProtocolWords
   return `${node.status} ${since(node.statusSinceNs)} ago`;
 }
 
-/** What it is doing that its role does not tell; null for the usual. */
+/** Describes a leadership or snapshot transfer in progress, or returns null if there is none. */
 function task(node: NodeState): string | null {
   const { incoming, transfer } = node;
   if (transfer) return `hands over to ${transfer.to}`;
@@ -37,15 +37,15 @@ function task(node: NodeState): string | null {
   return null;
 }
 
-/** `64 %`. */
+/** Formats a fraction as a percentage, rounded down: `64%`. */
 export function percent(part: number, whole: number): string {
   return `${whole > 0 ? Math.floor((100 * part) / whole) : 0} %`;
 }
 
-/** What a leader whom too few voters hear has to say. */
+/** The label for a leader that cannot reach a quorum. */
 export const CANNOT_COMMIT = 'cannot commit';
 
-/** `8 entries waiting`; null where nothing waits. */
+/** Describes a node's uncommitted entries: `8 entries waiting`. Returns null if there are none. */
 export function waitingWords(
   node: Pick<NodeState, 'lastIndex' | 'commit'>,
   words: ProtocolWords = RAFT_WORDS,
@@ -54,7 +54,7 @@ export function waitingWords(
   return waiting > 0 ? `${counted(waiting, words.entry, words.entries)} waiting` : null;
 }
 
-/** The third line of a node's box: what matters most about it now. */
+/** Returns the third line of a node's box, which shows the most relevant detail of its current state. */
 export function nodeDetail(
   node: NodeState,
   highestIndex: number,
@@ -79,7 +79,7 @@ export function nodeDetail(
   return node.votedFor ? `${words.vote} ${node.votedFor}` : words.noVote;
 }
 
-/** Everything a box shows, for those who hear it. */
+/** Returns the screen reader label for a node's box. */
 export function nodeLabel(
   node: NodeState,
   highestIndex: number,

@@ -1,10 +1,10 @@
-/** A message of Paxos in words: what it says, and what came of it, with the section of Paxos Made Simple. Pure. */
+/** Explains a Paxos message and its effect, citing the relevant section of Paxos Made Simple. Pure. */
 import type { EventDetail, MessageDetail, ProtocolWords } from '../../src-main/api/index.ts';
 import { bytes as size, count } from './figures.ts';
 import { flagOf, numberOf, textOf } from './message-fields.ts';
 import type { Explanation, Fact, Fields } from './message-fields.ts';
 
-/** The body's fields with what they mean. */
+/** Returns the labelled fields of a Paxos message. */
 export function paxosFacts({ type, body }: MessageDetail, { number }: ProtocolWords): Fact[] {
   const slot = (name: string, field: string): Fact[] => {
     const value = numberOf(body, field);
@@ -59,7 +59,7 @@ export function paxosFacts({ type, body }: MessageDetail, { number }: ProtocolWo
   }
 }
 
-/** `slots 5 to 7`; undefined where a message carries none. */
+/** Formats the slots in a message, such as `slots 5 to 7`. Returns undefined if there are none. */
 function slotsIn(body: object): string | undefined {
   const entries = (body as Fields)['entries'];
   if (typeof entries !== 'object' || entries === null) return undefined;
@@ -84,7 +84,7 @@ function slotWords(first: number, last: number): string {
   return first === last ? `slot ${count(first)}` : `slots ${count(first)} to ${count(last)}`;
 }
 
-/** Why this message was sent and answered as it was; `effects` are the events that it caused. */
+/** Explains a Paxos message and its reply. `effects` are the events that the message caused. */
 export function explainPaxos(
   message: MessageDetail,
   effects: readonly EventDetail[],

@@ -1,15 +1,21 @@
-/** What a fault acts on, in words: nodes by name, links by what they are together. */
+/** Formats the targets of a fault. Nodes are listed by name, and links are summarized. */
 
 const SHOWN = 3;
 
-/** `n1, n2`; `n1 → n2`; `n1 ⇄ n2`; `all links`; `n1 ⇄ n2, n1 ⇄ n3 and 4 more links`. */
+/**
+ * Formats nodes and links compactly: `n1, n2`, `n1 → n2`, `n1 ⇄ n2`, `all links`, or
+ * `n1 ⇄ n2, n1 ⇄ n3 and 4 more links`.
+ */
 export function targetWords(targets: readonly string[]): string {
   const links = targets.filter((target) => target.includes('>'));
   const others = targets.filter((target) => !target.includes('>'));
   return [...others, ...linkWords(links)].join(', ');
 }
 
-/** `n1 ⇄ n2, n3, n4`: both directions between one node and several; null for anything else. */
+/**
+ * Formats the links in both directions between one node and several others: `n1 ⇄ n2, n3, n4`. Returns null
+ * for any other shape.
+ */
 function starWords(links: readonly string[]): string | null {
   const all = new Set(links);
   const ends = [...new Set(links.flatMap((link) => link.split('>')))].sort();

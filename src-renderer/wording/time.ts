@@ -1,4 +1,4 @@
-/** How moments and durations are written: `2.47753 s`, `1:04:09.5`, `14.2 ms`, `0.094 ms`. */
+/** Formats timestamps and durations: `2.47753 s`, `1:04:09.5`, `14.2 ms`, `0.094 ms`. */
 
 import { grouped as groupThousands, spanText } from '../../src-main/api/index.ts';
 
@@ -6,16 +6,22 @@ export { groupThousands };
 
 const SECOND = 1_000_000_000;
 
-/** Digits behind the second's point that tell two moments `stepNs` apart from each other. */
+/**
+ * Returns the number of decimal places, in seconds, needed to distinguish two timestamps that are `stepNs`
+ * apart.
+ */
 export function decimalsFor(stepNs: number): number {
   if (stepNs >= SECOND) return 0;
   return Math.min(9, Math.max(0, 9 - Math.floor(Math.log10(Math.max(stepNs, 1)) + 1e-9)));
 }
 
-/** A moment since the run's start with so many decimals of a second; from a minute on as `m:ss`, from an hour as `h:mm:ss`. */
+/**
+ * Formats a time since the start of the run with `decimals` decimal places. Uses `m:ss` from one minute, and
+ * `h:mm:ss` from one hour.
+ */
 export function formatMoment(atNs: number, decimals = 5): string {
   const unit = 10 ** (9 - decimals);
-  // Rounded once, as an integer, so that no carry is lost between the parts (59.9999996 s is 1:00.00000).
+  // Round once, to an integer, so that a carry reaches every part (59.9999996 s becomes 1:00.00000).
   const ticks = Math.round(Math.max(atNs, 0) / unit);
   const perSecond = 10 ** decimals;
   const seconds = Math.floor(ticks / perSecond);
@@ -27,12 +33,15 @@ export function formatMoment(atNs: number, decimals = 5): string {
   return `${Math.floor(minutes / 60)}:${String(minutes % 60).padStart(2, '0')}:${tail}`;
 }
 
-/** The cursor's moment, as precise as one pixel of the view (at least a millisecond, at most a nanosecond). */
+/** Formats the cursor's time to the precision of one pixel, between a millisecond and a nanosecond. */
 export function formatCursor(atNs: number, nsPerPx: number): string {
   return formatMoment(atNs, Math.max(3, decimalsFor(nsPerPx)));
 }
 
-/** A duration with three digits and its unit; up to ten seconds in milliseconds, as those of elections are, so that they can be compared and added. */
+/**
+ * Formats a duration with three significant digits and a unit. Durations up to ten seconds stay in
+ * milliseconds, like election times, so that they are easy to compare and add.
+ */
 export function formatDuration(ns: number): string {
   const size = Math.abs(ns);
   if (Math.round(size) < 1_000) return `${Math.round(ns)} ns`;
@@ -41,7 +50,7 @@ export function formatDuration(ns: number): string {
   return size < 59.95 * SECOND ? `${significant(ns / SECOND)} s` : `${ns < 0 ? '-' : ''}${spanText(size)}`;
 }
 
-/** Milliseconds with three significant digits, without their unit. */
+/** Formats milliseconds with three significant digits and no unit. */
 export function formatMs(ms: number): string {
   return Math.abs(ms) < 0.0005 ? '0' : significant(ms);
 }

@@ -1,6 +1,6 @@
-/** Values that clients write, as people read them. Pure. */
+/** Formats the values that clients write. Pure. */
 
-/** The lab's own clients fill their values up with dots, to the length that was asked for: these say nothing. */
+/** Removes the trailing dots with which the lab's clients pad values to the requested length. */
 export function withoutFilling(text: string): string {
   return text.replace(/(?<=.)\.{2,}…?$/, '');
 }

@@ -1,4 +1,4 @@
-/** Rules and their verdicts in words. */
+/** The names and descriptions of the rules that checks evaluate. */
 import { LINEARIZABILITY, RULE_BOOK, ruleIn, rulesOf } from '../../src-main/api/index.ts';
 import type { RuleOutcome, RuleText } from '../../src-main/api/index.ts';
 
@@ -11,29 +11,29 @@ const RULES: Readonly<Record<string, RuleText>> = {
   },
 };
 
-/** In the order of the documentation. */
+/** All rule ids, in the same order as in the manual. */
 export const RULE_IDS: readonly string[] = Object.keys(RULES);
 
-/** The rules that a run of that protocol is held to, in the same order. */
+/** Returns the ids of the rules that apply to a protocol, in the same order. */
 export function ruleIdsOf(protocol: string): readonly string[] {
   return [...rulesOf(protocol), LINEARIZABILITY];
 }
 
-/** The text of a rule for runs of that protocol. */
+/** Returns a rule's name, description and source in the terms of the given protocol. */
 export function ruleText(id: string, protocol: string): RuleText {
   if (Object.hasOwn(RULE_BOOK, id)) return ruleIn(id as keyof typeof RULE_BOOK, protocol);
   return { name: ruleName(id), says: RULES[id]?.says ?? '', source: RULES[id]?.source ?? '' };
 }
 
-/** A rule that this lab does not know is called by its id. */
+/** Returns a rule's display name, or its id if the rule is unknown. */
 export function ruleName(id: string): string {
   return (Object.hasOwn(RULES, id) ? RULES[id]?.name : undefined) ?? id;
 }
 
-/** Its section in the documentation, as links name it; undefined for a rule that stands in none. */
+/** Returns the anchor of a rule's section in the manual, or undefined if the rule is unknown. */
 export function ruleSection(id: string): string | undefined {
   return Object.hasOwn(RULES, id) ? ruleName(id).toLowerCase().replaceAll(/\s+/g, '-') : undefined;
 }
 
-/** In order of importance. */
+/** The rule outcomes, most important first. */
 export const OUTCOMES: readonly RuleOutcome[] = ['violated', 'unknown', 'holds', 'not exercised'];

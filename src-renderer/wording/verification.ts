@@ -1,4 +1,4 @@
-/** What is said of a trace from elsewhere while it is verified, and of what was found. */
+/** Describes the progress and result of verifying an external trace. */
 import type { Verification } from '../../src-main/api/index.ts';
 import { bytes } from './figures.ts';
 
@@ -6,7 +6,7 @@ export interface VerificationWords {
   text: string;
   title: string;
   tone: string;
-  /** Worth a place in the run bar; a sound trace needs no word there. */
+  /** True if the status should appear in the run bar. A valid trace needs no notice. */
   stands: boolean;
 }
 

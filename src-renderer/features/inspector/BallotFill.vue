@@ -13,18 +13,19 @@ import { useFollowingStore } from '../following/following-store.ts';
 import { phaseInWords } from './ballot-words.ts';
 
 /**
- * The two phases of a ballot as they fill at the cursor: a box a voter in the order of the answers, and a line where a quorum has answered. The
- * second one is about the slot that is followed; else the first of the ballot while it comes about, later the newest.
+ * Shows the progress of a ballot's two phases at the cursor, with one box per voter in reply order and a line
+ * at the quorum. The second phase refers to the followed slot. If none is followed, it uses the ballot's
+ * first slot during the election and its latest slot afterwards.
  */
 const props = defineProps<{
   ballot: number;
-  /** When the ballot had come about; without it, its newest slot is told at once. */
+  /** When the ballot's election ended. If omitted, the latest slot is always shown. */
   settledNs?: number | undefined;
 }>();
 
-/** Often enough to see a box after the other fill. */
+/** The refresh interval, short enough to see the boxes fill one by one. */
 const LOOK_MS = 100;
-/** The first slot stays for as long as a replay of the election does. */
+/** Keep showing the first slot until a replay of the election has finished. */
 const TAIL_NS = 5e6;
 const SPANS_SHOWN = 12;
 
@@ -47,7 +48,7 @@ const { answer: newest, error } = useAskedAtCursor(
   }),
   LOOK_MS,
 );
-/** None while the ballot that was selected before is still told. */
+/** Null while the result still belongs to the previously selected ballot. */
 const answer = computed(() => (newest.value?.ballot === props.ballot ? newest.value : null));
 
 interface ShownPhase extends BallotPhase {

@@ -1,10 +1,10 @@
-/** The ballot of Paxos that somebody selects with an event or a message, also one that nobody won. Pure. */
+/** Finds the Paxos ballot that an event or message belongs to, even if that ballot never won. Pure. */
 import type { MessageType, Term, TraceEvent } from '../../../src-main/api/index.ts';
 
-/** Messages by which a ballot comes about. */
+/** The message types that make up the two phases of a ballot. */
 const TYPES: ReadonlySet<string> = new Set<MessageType>(['Prepare', 'Promise', 'Accept', 'Accepted']);
 
-/** Null for an event that is not about one. */
+/** Returns the ballot that an event belongs to, or null if there is none. */
 export function ballotOfEvent(event: TraceEvent): Term | null {
   switch (event.kind) {
     case 'accept':

@@ -1,4 +1,4 @@
-/** The phases of a ballot for those who do not see its boxes. Pure. */
+/** Describes the phases of a ballot for screen readers. Pure. */
 import type { AnswerStage, BallotPhase } from '../../../src-main/api/index.ts';
 
 const STAGES: readonly (readonly [AnswerStage, string])[] = [
@@ -8,7 +8,7 @@ const STAGES: readonly (readonly [AnswerStage, string])[] = [
   ['awaited', 'awaited'],
 ];
 
-/** `Quorum reached. Counted: n2, n1. Awaited: n3.` */
+/** Describes one phase: `Quorum reached. Counted: n2, n1. No reply yet: n3.` */
 export function phaseInWords({ needed, answers }: BallotPhase): string {
   const by = (wanted: AnswerStage): string[] =>
     answers.filter(({ stage }) => stage === wanted).map(({ node }) => node);
