@@ -9,13 +9,13 @@ export function ballotOutcome({ end, by, value }: BallotRow, { number }: Protoco
     case 'chosen':
       return `${value?.command ?? 'a value'} is chosen`;
     case 'outbid':
-      return by === null ? 'outbid' : `outbid by ${number(by)}`;
+      return by === null ? 'preempted' : `preempted by ${number(by)}`;
     case 'given-up':
-      return 'given up';
+      return 'abandoned';
     case 'died':
-      return 'cut short';
+      return 'interrupted';
     case null:
-      return value === null ? 'asks for promises' : `proposes ${value.command ?? 'a value'}`;
+      return value === null ? 'requests promises' : `proposes ${value.command ?? 'a value'}`;
   }
 }
 
@@ -26,21 +26,21 @@ export function ballotSentence(row: BallotRow, words: ProtocolWords): string {
   const why = words.reason(reason);
   const proposed =
     value === null
-      ? `${proposer} asked for promises for slot ${slot}`
+      ? `${proposer} requested promises for slot ${slot}`
       : `${proposer} proposed ${value.command ?? 'a value'} for slot ${slot} (${words.reason(value.reason)})`;
   switch (end) {
     case 'chosen':
       return `${proposed}; it was chosen${took}: ${why}.`;
     case 'outbid': {
-      const then = pauseMs > 0 ? `waited ${milliseconds(pauseMs)}` : 'tried again at once';
-      return `${proposed}; it was outbid by ${by === null ? 'a higher ballot' : words.number(by)}${took} (${why}) and ${then}.`;
+      const then = pauseMs > 0 ? `backed off for ${milliseconds(pauseMs)}` : 'retried immediately';
+      return `${proposed}; it was preempted by ${by === null ? 'a higher ballot' : words.number(by)}${took} (${why}) and ${then}.`;
     }
     case 'given-up':
-      return `${proposed}, and gave up${took}: ${why}.`;
+      return `${proposed}, and abandoned the ballot${took}: ${why}.`;
     case 'died':
       return `${proposed}; ${why}${took}.`;
     case null:
-      return `${proposed}, and goes on.`;
+      return `${proposed}; the ballot is still in progress.`;
   }
 }
 
@@ -86,16 +86,16 @@ export function contestTitles(
 ): readonly string[] {
   const name = `slot ${slot}`;
   if (chosen === null) {
-    const so = outbid === 0 ? '' : `, ${counted(outbid, 'ballot')} outbid`;
+    const so = outbid === 0 ? '' : `, ${counted(outbid, 'ballot')} preempted`;
     return [`${name}: nothing chosen yet${so}`, name];
   }
   const { value, proposer, ballot } = chosen;
   const what = `${name}: ${value?.command ?? 'a value'}`;
   const isOwn = value === null || value.from === null || value.from === proposer;
   const how = isOwn
-    ? `${proposer}'s own, chosen in ${number(ballot)}`
-    : `${value.from} had begun it, so ${proposer} had to finish it`;
-  const fight = outbid === 0 ? '' : `, after ${counted(outbid, 'outbid ballot')}`;
+    ? `${proposer}'s own value, chosen in ${number(ballot)}`
+    : `${value.from} proposed it first, so ${proposer} had to adopt it`;
+  const fight = outbid === 0 ? '' : `, after ${counted(outbid, 'preempted ballot')}`;
   return [`${what}; ${how}${fight}`, `${what}; ${how}`, what, name];
 }
 
@@ -103,15 +103,15 @@ export function contestTitles(
 export function stageWords({ stage, by }: NodeBallot, { number }: ProtocolWords): string {
   switch (stage) {
     case 'begun':
-      return 'asks for promises';
+      return 'requests promises';
     case 'proposed':
       return 'proposes';
     case 'chosen':
       return 'chosen';
     case 'outbid':
-      return `outbid by ${by === undefined ? 'another' : number(by)}`;
+      return `preempted by ${by === undefined ? 'a higher ballot' : number(by)}`;
     case 'ended':
-      return 'given up';
+      return 'abandoned';
   }
 }
 

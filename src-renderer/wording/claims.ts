@@ -18,7 +18,7 @@ export function verdictWords({ verdict, when, waitsFor, measuredAt, measured }: 
   if (measuredAt === null) return 'not measured yet';
   if (verdict === 'holds only when') return `holds only when ${when ?? ''}`.trim();
   if (verdict === 'waits')
-    return `waits for ${waitsFor ?? 'what is missing'}${isMissed(measured) ? '' : '; the rest holds'}`;
+    return `needs ${waitsFor ?? 'a missing feature'}${isMissed(measured) ? '' : '; the rest holds'}`;
   return verdict;
 }
 
@@ -31,9 +31,9 @@ export function verdictReason({ verdict, when, waitsFor, measuredAt, measured }:
   if (measuredAt === null || verdict === 'holds only when') return null;
   if (verdict !== 'waits') return when === null ? null : `${when}.`;
   const rest = isMissed(measured)
-    ? 'What could be measured without it stands below.'
-    : 'What could be measured without it is as the document says.';
-  return `Part of it needs ${waitsFor ?? 'something'}, which the lab does not have yet. ${rest}`;
+    ? 'The results for the remaining parts are shown below.'
+    : 'The remaining parts match the article.';
+  return `Part of this claim needs ${waitsFor ?? 'a feature'}, which the lab does not have yet. ${rest}`;
 }
 
 const NOT_WHOLE_MIN = 1e-6;
@@ -41,7 +41,7 @@ const NOT_WHOLE_MIN = 1e-6;
 /** Returns a warning if the verdict depends on an unreliable measurement, or null otherwise. */
 export function verdictDoubt({ measured }: ClaimReport): string | null {
   return measured.some(({ met, warning }) => met === false && warning !== null)
-    ? 'It rests on a figure that the machine has spoilt. Measure it again while nothing else runs.'
+    ? 'This verdict depends on a measurement that machine noise made unreliable. Measure it again on an idle machine.'
     : null;
 }
 
@@ -66,7 +66,7 @@ const TALLY: readonly (readonly [ClaimVerdict, string, string])[] = [
   ['holds', 'holds', 'hold'],
   ['holds only when', 'holds under a condition', 'hold under a condition'],
   ['does not hold', 'does not hold', 'do not hold'],
-  ['waits', 'waits', 'wait'],
+  ['waits', 'pending', 'pending'],
   ['unknown', 'unknown', 'unknown'],
 ];
 

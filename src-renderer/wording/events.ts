@@ -6,15 +6,29 @@ import type { Fact } from './message-fields.ts';
 const HEAD = new Set(['source', 'incarnation', 'seq', 'atNs', 'step', 'cause', 'kind']);
 /** Describes how an imported event was obtained. */
 const VIA_WORDS: Readonly<Record<Via, string>> = {
-  log: 'told by its log',
-  derived: 'worked out from what others told',
+  log: 'the node’s log',
+  derived: 'inferred from other events',
 };
 /** Long fields, which the message inspector shows instead. */
 const LONG = new Set(['body', 'entries', 'log']);
 
+/** Hashes, internal ids and raw commands, which are shown only in the details view. */
+const TECHNICAL = new Set(['hash', 'message', 'command', 'ids', 'storageId', 'reasonCode', 'snapshot']);
+
+/** Returns the fields of an event that are meaningful to a student. */
 export function eventFacts(event: TraceEvent, words: ProtocolWords = RAFT_WORDS): Fact[] {
+  return listFields(event, words, false);
+}
+
+/** Returns the fields that {@link eventFacts} omits because they hold internal values. */
+export function technicalEventFacts(event: TraceEvent, words: ProtocolWords = RAFT_WORDS): Fact[] {
+  return listFields(event, words, true);
+}
+
+function listFields(event: TraceEvent, words: ProtocolWords, isTechnical: boolean): Fact[] {
   return Object.entries(event).flatMap(([name, value]: [string, unknown]) => {
     if (HEAD.has(name) || LONG.has(name) || value === undefined) return [];
+    if (TECHNICAL.has(name) !== isTechnical) return [];
     if (typeof value === 'number' && isTerm(event, name))
       return [{ name: termName(event, name, words), value: words.number(value) }];
     return [
@@ -27,6 +41,7 @@ export function eventFacts(event: TraceEvent, words: ProtocolWords = RAFT_WORDS)
 }
 
 function isTerm({ kind }: TraceEvent, name: string): boolean {
+  if (kind === 'ballot' && name === 'by') return true;
   return name === 'term' || name === 'ballot' || (kind === 'term' && (name === 'from' || name === 'to'));
 }
 
@@ -50,7 +65,7 @@ function tellingWords(event: TraceEvent, name: string, { roles }: ProtocolWords)
 
 /** Turns a field name into a label: `tookNs` → `took`, `lastIndex` → `last index`. */
 function fieldWords(name: string): string {
-  if (name === 'via') return 'known';
+  if (name === 'via') return 'source';
   return name
     .replace(/(Ns|Ms)$/, '')
     .replace(/([a-z])([A-Z])/g, '$1 $2')

@@ -7,20 +7,20 @@ export type Way = 'qlab' | 'report' | 'link' | 'other';
 export const WAYS: readonly { way: Way; title: string; needs: string }[] = [
   {
     way: 'qlab',
-    title: 'The run itself, as .qlab',
+    title: 'The full run (.qlab)',
     needs:
-      'All that was recorded, with notes and bookmarks. It needs Quorum Lab: drop the file on its window.',
+      'Everything that was recorded, with notes and bookmarks. To open it, drop the file on a Quorum Lab window.',
   },
   {
     way: 'report',
     title: 'A report',
-    needs: 'One page with pictures, notes and figures. It needs only a browser.',
+    needs: 'A single page with pictures, notes and results. Opens in any browser.',
   },
   {
     way: 'link',
     title: 'A link',
     needs:
-      'It leads to what you see of the run. It needs Quorum Lab with this run in it: send the .qlab first.',
+      'Opens the current view of this run. The recipient needs Quorum Lab and this run, so send the .qlab file first.',
   },
   { way: 'other', title: 'Another format', needs: 'For other tools, spreadsheets and notebooks.' },
 ];
@@ -29,45 +29,46 @@ export const WAYS: readonly { way: Way; title: string; needs: string }[] = [
 export const FORMAT_WORDS: readonly { format: TextFormat; title: string; purpose: string }[] = [
   {
     format: 'ndjson',
-    title: 'Everything, as ndjson',
-    purpose: 'One event a line, nothing left out. Any program that reads JSON; Quorum Lab imports it back.',
+    title: 'All events (ndjson)',
+    purpose:
+      'One event per line, with nothing omitted. Any JSON tool can read it, and Quorum Lab can import it again.',
   },
   {
     format: 'perfetto',
     title: 'Perfetto',
-    purpose: 'Roles, messages, elections, faults and counters. Open it at ui.perfetto.dev, in a browser.',
+    purpose: 'Roles, messages, elections, faults and counters. Open it in a browser at ui.perfetto.dev.',
   },
   {
     format: 'shiviz',
     title: 'ShiViz',
     purpose:
-      'A log with vector clocks. Open it on the page of ShiViz; its first line is the expression that reads it.',
+      'A log with vector clocks, for the ShiViz website. Its first line is the regular expression that parses it.',
   },
   {
     format: 'etcd-ndjson',
     title: 'etcd-io/raft trace',
-    purpose: 'The shape of state_trace.go. It needs a tool that checks such traces, as etcd-io/raft has one.',
+    purpose: 'The format of state_trace.go, for trace validators such as the one in etcd-io/raft.',
   },
   {
     format: 'jepsen',
-    title: 'Jepsen history, EDN',
-    purpose: 'What the clients asked and what came of it. It needs Jepsen, or a checker that reads its EDN.',
+    title: 'Jepsen history (EDN)',
+    purpose: 'Client operations and their results, for Jepsen or any checker that reads its EDN format.',
   },
   {
     format: 'jepsen-log',
-    title: 'Jepsen history, log',
-    purpose: 'The same as lines of Jepsen’s own log, without times. It needs a checker that reads such logs.',
+    title: 'Jepsen history (log)',
+    purpose: 'The same history as Jepsen log lines, without timestamps, for checkers that read such logs.',
   },
   {
     format: 'csv',
-    title: 'One table, as CSV',
-    purpose: 'It needs a spreadsheet or a notebook.',
+    title: 'One table (CSV)',
+    purpose: 'For spreadsheets and notebooks.',
   },
 ];
 
 const PHASES: Readonly<Record<Transfer['phase'], string>> = {
   reading: 'reading',
-  recording: 'making the trace',
+  recording: 'building the trace',
   writing: 'writing',
 };
 

@@ -71,10 +71,10 @@ export function breakages(nodes: readonly NodeState[], faults: readonly ActiveFa
   if (frozen)
     list.push({
       key: 'stepping',
-      text: 'frozen, step by step',
+      text: 'frozen (step by step)',
       untilNs: null,
       fault: faults.find(holdsAll)?.id ?? null,
-      remedy: { title: 'Let the cluster go on', command: { kind: 'stepping', on: false } },
+      remedy: { title: 'Resume the cluster', command: { kind: 'stepping', on: false } },
     });
   for (const fault of faults) {
     // Skip the faults that implement step-by-step mode.
@@ -85,7 +85,7 @@ export function breakages(nodes: readonly NodeState[], faults: readonly ActiveFa
       text: faultTitle(fault),
       untilNs: untilOf(fault),
       fault: fault.id,
-      remedy: { title: `End ${fault.id}`, command: { kind: 'end-fault', fault: fault.id } },
+      remedy: { title: `Heal ${fault.id}`, command: { kind: 'end-fault', fault: fault.id } },
     });
   }
   return list;
@@ -202,7 +202,7 @@ class Parameters {
   }
   percent(name: string): string {
     const value = this.#of[name];
-    return typeof value === 'number' ? `${Number((value * 100).toPrecision(3))} %` : '';
+    return typeof value === 'number' ? `${Number((value * 100).toPrecision(3))}%` : '';
   }
   nth(): string {
     const value = this.#of['nth'];
@@ -224,7 +224,7 @@ function spread(of: Parameters): string {
     case 'normal':
       return `${of.with('meanMs', '')} ± ${of.ms('deviationMs')}`;
     case 'pareto':
-      return `${of.ms('minMs')} and more, shape ${of.with('shape', '')}`;
+      return `at least ${of.ms('minMs')}, shape ${of.with('shape', '')}`;
     case 'wan':
       return `${of.text('from')} to ${of.text('to')}`;
     default:

@@ -24,22 +24,22 @@ export function wouldDo(message: MessageDetail, to: Receiver, protocol = 'raft')
       return `${node} says whether it would vote for ${from}`;
     case 'RequestVoteReply':
     case 'PreVoteReply':
-      if (isLate) return `${node} ignores it: it is in ${words.named(to.term)}`;
+      if (isLate) return `${node} ignores it, being in ${words.named(to.term)}`;
       return flagOf(body, 'granted')
-        ? `${node} has the vote of ${from}`
-        : `${node} learns that ${from} refused`;
+        ? `${node} gets ${from}’s vote`
+        : `${node} learns that ${from} denied its vote`;
     case 'AppendEntries':
       return isLate ? refusesLate(to, protocol) : takesEntries(message, to);
     case 'AppendEntriesReply':
       return flagOf(body, 'success')
-        ? `${node} learns that ${from} has all up to entry ${count(numberOf(body, 'matchIndex') ?? 0)}`
-        : `${node} learns that ${from} refused, and sends earlier entries`;
+        ? `${node} learns that ${from}’s log matches up to entry ${count(numberOf(body, 'matchIndex') ?? 0)}`
+        : `${node} learns that ${from} rejected the entries, and sends earlier ones`;
     case 'TimeoutNow':
-      return `${node} stands for election at once`;
+      return `${node} starts an election immediately`;
     case 'Prepare':
       return isLate ? refusesLate(to, protocol) : `${node} promises ${words.named(term)}`;
     case 'Promise':
-      return `${node} has the promise of ${from}`;
+      return `${node} gets ${from}’s promise`;
     case 'Reject':
       return `${node} learns that ${from} has promised ${words.named(numberOf(body, 'promised') ?? 0)}`;
     case 'Accept':
@@ -47,59 +47,59 @@ export function wouldDo(message: MessageDetail, to: Receiver, protocol = 'raft')
     case 'Accepted':
       return `${node} learns that ${from} has accepted`;
     case 'Heartbeat':
-      return words.isLed ? hears(from, to) : `${node} learns what ${from} knows as chosen`;
+      return words.isLed ? hears(from, to) : `${node} learns which slots ${from} knows to be chosen`;
     case 'HeartbeatReply':
-      return `${node} learns that ${from} still hears it`;
+      return `${node} learns that ${from} is still reachable`;
     case 'Learn':
       return `${node} tells ${from} which values are chosen`;
     case 'Chosen':
       return `${node} learns the chosen ${slots === '' ? 'values' : `values of ${slots}`}`;
     case 'InstallSnapshot':
-      return `${node} takes a part of the snapshot of ${from}`;
+      return `${node} receives a chunk of ${from}’s snapshot`;
     case 'InstallSnapshotReply':
-      return `${node} learns how far ${from} has come with the snapshot`;
+      return `${node} learns how much of the snapshot ${from} has received`;
     case 'ReadIndex':
-      return `${node} tells ${from} how far it may read`;
+      return `${node} sends ${from} a read index`;
     case 'ReadIndexReply':
-      return `${node} learns how far it may read`;
+      return `${node} gets its read index`;
     default:
-      return `${node} takes it in`;
+      return `${node} processes it`;
   }
 }
 
 /** Describes the rejection of a message from an older term or ballot. */
 function refusesLate({ id, term }: Receiver, protocol: string): string {
-  return `${id} refuses: it ${hasBallots(protocol) ? 'has promised' : 'is in'} ${wordsOf(protocol).named(term)}`;
+  return `${id} rejects it: it ${hasBallots(protocol) ? 'has promised' : 'is already in'} ${wordsOf(protocol).named(term)}`;
 }
 
 function answersCandidate({ from, term, body }: MessageDetail, to: Receiver): string {
   if (term === to.term && to.votedFor !== null && to.votedFor !== from)
-    return `${to.id} refuses: it has voted for ${to.votedFor}`;
+    return `${to.id} denies its vote: it has already voted for ${to.votedFor}`;
   const own = { term: lastTerm(to), index: to.lastIndex };
   const others = { term: numberOf(body, 'lastLogTerm') ?? 0, index: numberOf(body, 'lastLogIndex') ?? 0 };
   if (others.term < own.term || (others.term === own.term && others.index < own.index))
-    return `${to.id} refuses: its log is newer than ${from}’s was`;
+    return `${to.id} denies its vote: its log is more up to date than ${from}’s`;
   return `${to.id} votes for ${from}`;
 }
 
 function takesEntries(message: MessageDetail, to: Receiver): string {
   const { from, body } = message;
   const before = numberOf(body, 'prevLogIndex') ?? 0;
-  if (before > to.lastIndex) return `${to.id} refuses: it lacks entry ${count(to.lastIndex + 1)}`;
+  if (before > to.lastIndex) return `${to.id} rejects it: it is missing entry ${count(to.lastIndex + 1)}`;
   const runs = entriesOf(message);
   if (runs.length > 0) {
     const what = places(runs, 'entry', 'entries');
-    if (runs.some((run) => differs(run, to))) return `${to.id} replaces what it has with ${what}`;
+    if (runs.some((run) => differs(run, to))) return `${to.id} replaces its conflicting entries with ${what}`;
     const last = runs.at(-1)?.last ?? 0;
-    return last <= to.lastIndex ? `${to.id} has ${what} already` : `${to.id} appends ${what}`;
+    return last <= to.lastIndex ? `${to.id} already has ${what}` : `${to.id} appends ${what}`;
   }
   const commit = Math.min(numberOf(body, 'leaderCommit') ?? 0, to.lastIndex);
-  if (commit > to.commit) return `${to.id} learns that all up to entry ${count(commit)} is committed`;
+  if (commit > to.commit) return `${to.id} learns that entries up to ${count(commit)} are committed`;
   return hears(from, to);
 }
 
 function hears(from: string, { id }: Receiver): string {
-  return `${id} hears that ${from} leads`;
+  return `${id} learns that ${from} is the leader`;
 }
 
 /** True if the node has a conflicting entry at one of these indexes. */

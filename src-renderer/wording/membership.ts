@@ -30,7 +30,7 @@ const STANDINGS: Record<Standing, string | null> = {
   joining: 'joining',
   leaving: 'leaving',
   learner: null,
-  outsider: 'no member',
+  outsider: 'not a member',
 };
 
 /**
@@ -56,8 +56,8 @@ export function originWords(
   { index, committed }: ConfigurationInForce,
   words: ProtocolWords = RAFT_WORDS,
 ): string {
-  if (index === null) return 'before the last start';
-  const entry = index === 0 ? 'as the cluster began' : `${words.entry} ${count(index)}`;
+  if (index === null) return 'before the last restart';
+  const entry = index === 0 ? 'the start of the cluster' : `${words.entry} ${count(index)}`;
   if (index === 0 || committed === null) return entry;
   return committed ? `${entry}, ${words.committed}` : `${entry}, not ${words.committed} yet`;
 }

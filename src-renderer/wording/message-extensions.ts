@@ -14,26 +14,26 @@ export function extensionFacts({ type, body }: MessageDetail): Fact[] | undefine
     case 'PreVote':
       return voteRequestFacts(body);
     case 'PreVoteReply':
-      return [{ name: 'promise', value: flagOf(body, 'granted') ? 'granted' : 'refused' }];
+      return [{ name: 'pre-vote', value: flagOf(body, 'granted') ? 'granted' : 'denied' }];
     case 'TimeoutNow':
       return [];
     case 'InstallSnapshot':
       return installFacts(body);
     case 'InstallSnapshotReply':
       return [
-        { name: 'snapshot of', value: `entry ${countOf(body, 'lastIndex')}` },
+        { name: 'snapshot at', value: `entry ${countOf(body, 'lastIndex')}` },
         { name: 'installed', value: flagOf(body, 'installed') ? 'yes' : 'not yet' },
-        { name: 'wanted next', value: `from byte ${countOf(body, 'next')}` },
-        { name: 'answers round', value: countOf(body, 'round') },
+        { name: 'next chunk', value: `from byte ${countOf(body, 'next')}` },
+        { name: 'for round', value: countOf(body, 'round') },
       ];
     case 'ReadIndex':
-      return [{ name: 'question', value: countOf(body, 'context') }];
+      return [{ name: 'request', value: countOf(body, 'context') }];
     case 'ReadIndexReply':
       return [
-        { name: 'to question', value: countOf(body, 'context') },
+        { name: 'for request', value: countOf(body, 'context') },
         {
           name: 'read index',
-          value: numberOf(body, 'index') === undefined ? 'refused' : countOf(body, 'index'),
+          value: numberOf(body, 'index') === undefined ? 'rejected' : countOf(body, 'index'),
         },
       ];
     default:
@@ -44,7 +44,10 @@ export function extensionFacts({ type, body }: MessageDetail): Fact[] | undefine
 /** Returns the labelled fields of a RequestVote or PreVote. */
 export function voteRequestFacts(body: object): Fact[] {
   const facts = [
-    { name: 'last log', value: position(numberOf(body, 'lastLogIndex'), numberOf(body, 'lastLogTerm')) },
+    {
+      name: 'last log entry',
+      value: position(numberOf(body, 'lastLogIndex'), numberOf(body, 'lastLogTerm')),
+    },
   ];
   if (flagOf(body, 'transfer')) facts.push({ name: 'transfer', value: 'the leader asked for this election' });
   const priority = numberOf(body, 'priority');
@@ -60,7 +63,7 @@ function installFacts(body: object): Fact[] {
   const total = numberOf(body, 'total') ?? 0;
   const configuration = (body as Fields)['configuration'];
   return [
-    { name: 'snapshot of', value: position(numberOf(body, 'lastIndex'), numberOf(body, 'lastTerm')) },
+    { name: 'snapshot at', value: position(numberOf(body, 'lastIndex'), numberOf(body, 'lastTerm')) },
     { name: 'bytes', value: `${count(offset)} – ${count(offset + length)} of ${count(total)}` },
     ...(isConfiguration(configuration) ? [{ name: 'members', value: describeMembers(configuration) }] : []),
     { name: 'round', value: countOf(body, 'round') },
@@ -91,7 +94,7 @@ export function explainExtension(
     case 'TimeoutNow':
       return {
         title: 'What it says',
-        text: `${message.from} hands the leadership over: ${message.to} holds its whole log and is to stand for election at once, without waiting for its timer and without asking first. Its RequestVote says so, and voters need not be loyal to the leader who asked for it.`,
+        text: `${message.from} is transferring leadership. ${message.to} has its whole log, and should start an election immediately, without waiting for its timeout or running a pre-vote. Its RequestVote is marked as a transfer, so nodes may vote for it even though they still have a leader.`,
         sections: [],
         dissertation: ['3.10'],
       };
@@ -102,7 +105,7 @@ export function explainExtension(
     case 'ReadIndex':
       return {
         title: 'What it asks',
-        text: `Clients want to read from ${message.from}. It asks ${message.to}, the leader, for its commit index; ${message.to} answers once a round of heartbeats has shown that it still leads.`,
+        text: `Clients want to read from ${message.from}, so it asks the leader, ${message.to}, for its commit index. ${message.to} replies once a round of heartbeats confirms that it is still the leader.`,
         sections: ['8'],
         dissertation: ['6.4'],
       };
@@ -117,15 +120,15 @@ function explainPreVote({ from, to, term }: MessageDetail, effects: readonly Eve
   const refusal = effects.find(({ event }) => event.source === to && event.kind === 'refuse');
   if (refusal?.event.kind === 'refuse') {
     return {
-      title: 'Why it was refused',
-      text: `${to} refused: ${refusal.event.reason}. Nobody's term or vote has changed, so a node that was cut off disturbs no leader.`,
+      title: 'Why it was denied',
+      text: `${to} denied the pre-vote: ${refusal.event.reason}. No node's term or vote has changed, so an isolated node cannot disrupt the leader.`,
       sections: [],
       dissertation: ['9.6', '4.2.3'],
     };
   }
   return {
     title: 'What it asks',
-    text: `${from} asks ${to} whether it would vote for it in term ${term}. ${from} has not entered that term yet, and whatever the answer is, ${to} keeps its term, its vote and its timer.`,
+    text: `${from} asks whether ${to} would vote for it in term ${term}. ${from} has not entered that term yet. Whatever the answer, ${to}'s term, vote and election timer stay unchanged.`,
     sections: ['5.4.1'],
     dissertation: ['9.6'],
   };
@@ -136,13 +139,13 @@ function explainPreVoteReply({ from, to, term, body }: MessageDetail): Explanati
   if (flagOf(body, 'granted')) {
     return {
       title: 'What it means',
-      text: `${from} would vote for ${to} in term ${term}. With such promises of a majority ${to} enters the term and asks for real votes; a promise binds nobody.`,
+      text: `${from} would vote for ${to} in term ${term}. Once it has pre-votes from a majority, ${to} enters that term and requests real votes. A pre-vote is not binding.`,
       sections: [],
       dissertation: ['9.6'],
     };
   }
   return {
-    title: 'Why it was refused',
+    title: 'Why it was denied',
     text: `${from} would not vote for ${to}${reason ? `: ${reason}` : ''}. ${to} stays in its term.`,
     sections: [],
     dissertation: ['9.6', '4.2.3'],
@@ -154,11 +157,11 @@ function explainInstall({ from, to, body }: MessageDetail): Explanation {
   const length = numberOf(body, 'data') ?? 0;
   const chunk =
     length === (numberOf(body, 'total') ?? 0)
-      ? 'All of it is in this message'
-      : `This chunk of ${size(length)} begins at byte ${countOf(body, 'offset')}, where ${to} said to go on`;
+      ? 'This message contains the whole snapshot'
+      : `This ${size(length)} chunk starts at byte ${countOf(body, 'offset')}, the offset that ${to} needs next`;
   return {
     title: 'What it says',
-    text: `${to} lacks entries that ${from} has compacted, so ${from} sends it the state that everything up to entry ${lastIndex} led to, and who took part then. ${chunk}.`,
+    text: `${to} needs entries that ${from} has compacted, so ${from} sends a snapshot with the state and membership as of entry ${lastIndex}. ${chunk}.`,
     sections: ['7'],
     dissertation: ['5.1'],
   };
@@ -169,17 +172,17 @@ function explainInstallReply({ from, to, body }: MessageDetail): Explanation {
   const lastIndex = countOf(body, 'lastIndex');
   const base = { sections: ['7'], dissertation: ['5.1'] };
   if (reason !== undefined)
-    return { title: 'Why it was refused', text: `${from} refused: ${reason}.`, ...base };
+    return { title: 'Why it was rejected', text: `${from} rejected the snapshot: ${reason}.`, ...base };
   if (flagOf(body, 'installed')) {
     return {
       title: 'What it means',
-      text: `${from} holds everything up to entry ${lastIndex}, durably. ${to} goes on with the entries behind it.`,
+      text: `${from} has everything up to entry ${lastIndex} on disk. ${to} continues with the entries after it.`,
       ...base,
     };
   }
   return {
     title: 'What it means',
-    text: `${from} has taken the chunk and wants the bytes from ${countOf(body, 'next')} on. A transfer that broke off goes on there, whoever sends it.`,
+    text: `${from} has received the chunk and needs the data from byte ${countOf(body, 'next')} onwards. An interrupted transfer resumes there, even from a different sender.`,
     ...base,
   };
 }
@@ -189,14 +192,14 @@ function explainReadIndexReply({ from, to, body }: MessageDetail): Explanation {
   if (numberOf(body, 'index') === undefined) {
     const reason = textOf(body, 'reason');
     return {
-      title: 'Why it was refused',
-      text: `${from} cannot say what is committed${reason ? `: ${reason}` : ''}.`,
+      title: 'Why it was rejected',
+      text: `${from} cannot confirm its commit index${reason ? `: ${reason}` : ''}.`,
       ...base,
     };
   }
   return {
     title: 'What it means',
-    text: `When ${to} asked, everything up to entry ${countOf(body, 'index')} was committed. ${to} serves its reads once it has applied that entry: then they are as recent as the leader's own.`,
+    text: `When ${to} asked, all entries up to ${countOf(body, 'index')} were committed. ${to} serves its reads once it has applied that entry, so they are as up to date as reads from the leader.`,
     ...base,
   };
 }

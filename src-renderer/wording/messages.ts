@@ -17,24 +17,27 @@ export function bodyFacts(message: MessageDetail, protocol = 'raft'): Fact[] {
     case 'RequestVote':
       return voteRequestFacts(body);
     case 'RequestVoteReply':
-      return [{ name: 'vote', value: flagOf(body, 'granted') ? 'granted' : 'refused' }];
+      return [{ name: 'vote', value: flagOf(body, 'granted') ? 'granted' : 'denied' }];
     case 'AppendEntries':
       return [
-        { name: 'follows', value: position(numberOf(body, 'prevLogIndex'), numberOf(body, 'prevLogTerm')) },
-        { name: 'entries', value: message.entries === 0 ? 'none, a heartbeat' : String(message.entries) },
+        {
+          name: 'previous entry',
+          value: position(numberOf(body, 'prevLogIndex'), numberOf(body, 'prevLogTerm')),
+        },
+        { name: 'entries', value: message.entries === 0 ? 'none (heartbeat)' : String(message.entries) },
         { name: 'leader commit', value: String(numberOf(body, 'leaderCommit') ?? 'unknown') },
         ...roundFact(body),
       ];
     case 'AppendEntriesReply': {
       const success = flagOf(body, 'success');
-      const facts = [{ name: 'result', value: success ? 'accepted' : 'refused' }];
+      const facts = [{ name: 'result', value: success ? 'accepted' : 'rejected' }];
       if (success)
         facts.push({ name: 'matches up to', value: String(numberOf(body, 'matchIndex') ?? 'unknown') });
       facts.push(...roundFact(body));
       const conflict = numberOf(body, 'conflictIndex');
-      if (conflict !== undefined) facts.push({ name: 'go on from', value: String(conflict) });
+      if (conflict !== undefined) facts.push({ name: 'retry from', value: String(conflict) });
       const conflictTerm = numberOf(body, 'conflictTerm');
-      if (conflictTerm !== undefined) facts.push({ name: 'term there', value: String(conflictTerm) });
+      if (conflictTerm !== undefined) facts.push({ name: 'conflicting term', value: String(conflictTerm) });
       return facts;
     }
     default:
@@ -106,33 +109,33 @@ export function explainMessage(
 function explainUndelivered(message: MessageDetail, protocol: string): Explanation | null {
   const { from, to, type, reason, fate } = message;
   const because = reason ? `: ${reason}` : '';
-  const harmless = `${protocolName(protocol)} expects this: the sender repeats what matters, and every request may safely come twice.`;
+  const harmless = `${protocolName(protocol)} tolerates this: the sender retransmits when necessary, and every request is safe to deliver twice.`;
   const sections = wordsOf(protocol).lossSections;
   switch (fate) {
     case 'delivered':
       return null;
     case 'under-way':
       return {
-        title: 'Under way',
+        title: 'In flight',
         text: `${type} has left ${from} and has not reached ${to} yet.`,
         sections: [],
       };
     case 'arrived':
       return {
-        title: 'Why it was not taken in',
-        text: `It reached ${to}, but ${to} ended or stood still before taking it in${because}. ${harmless}`,
+        title: 'Why it was not processed',
+        text: `It reached ${to}, but ${to} exited or stalled before processing it${because}. ${harmless}`,
         sections,
       };
     case 'dropped':
       return {
         title: 'Why it was dropped',
-        text: `${to} never took it in${because}. ${harmless}`,
+        text: `${to} never processed it${because}. ${harmless}`,
         sections,
       };
     case 'lost':
       return {
         title: 'Why it was lost',
-        text: `It left ${from} and never reached ${to}${because}. ${harmless}`,
+        text: `It left ${from} but never reached ${to}${because}. ${harmless}`,
         sections,
       };
   }
@@ -145,14 +148,14 @@ function explainRequestVote(message: MessageDetail, effects: readonly EventDetai
     if (event.kind === 'vote' && event.candidate === from && event.term === term) {
       return {
         title: 'Why it was granted',
-        text: `${to} had no other vote in term ${term}, and the candidate's log is at least as up to date as its own (${event.reason}). The vote was on ${to}'s disk before the reply left.`,
+        text: `${to} had not voted for another node in term ${term}, and the candidate's log is at least as up to date as its own (${event.reason}). ${to} wrote the vote to disk before replying.`,
         sections: ['5.2', '5.4.1'],
       };
     }
     if (event.kind === 'refuse') {
       return {
-        title: 'Why it was refused',
-        text: `${to} refused: ${event.reason}.`,
+        title: 'Why it was denied',
+        text: `${to} denied its vote: ${event.reason}.`,
         sections: ['5.2', '5.4.1'],
       };
     }
@@ -164,10 +167,10 @@ function explainRequestVote(message: MessageDetail, effects: readonly EventDetai
     const granted = flagOf(reply.event.body, 'granted');
     const reason = textOf(reply.event.body, 'reason');
     return {
-      title: granted ? 'Why it was granted' : 'Why it was refused',
+      title: granted ? 'Why it was granted' : 'Why it was denied',
       text: granted
-        ? `${to} had already voted for ${from} in term ${term} and says so again.`
-        : `${to} refused${reason ? `: ${reason}` : ''}.`,
+        ? `${to} had already voted for ${from} in term ${term}, and repeats that vote.`
+        : `${to} denied its vote${reason ? `: ${reason}` : ''}.`,
       sections: ['5.2', '5.4.1'],
     };
   }
@@ -182,14 +185,14 @@ function explainVoteReply({ from, to, term, body }: MessageDetail): Explanation 
   if (flagOf(body, 'granted')) {
     return {
       title: 'What it means',
-      text: `${from} gives ${to} its one vote of term ${term}. With the votes of a majority ${to} leads that term.`,
+      text: `${from} gives ${to} its only vote in term ${term}. With votes from a majority, ${to} becomes leader for that term.`,
       sections: ['5.2'],
     };
   }
   const reason = textOf(body, 'reason');
   return {
-    title: 'Why it was refused',
-    text: `${from} gives ${to} no vote in term ${term}${reason ? `: ${reason}` : ''}.`,
+    title: 'Why it was denied',
+    text: `${from} does not vote for ${to} in term ${term}${reason ? `: ${reason}` : ''}.`,
     sections: ['5.2', '5.4.1'],
   };
 }
@@ -199,8 +202,8 @@ function explainAppend(message: MessageDetail, effects: readonly EventDetail[]):
   const refusal = effects.find(({ event }) => event.source === to && event.kind === 'refuse');
   if (refusal?.event.kind === 'refuse') {
     return {
-      title: 'Why it was refused',
-      text: `${to} refused: ${refusal.event.reason}.`,
+      title: 'Why it was rejected',
+      text: `${to} rejected it: ${refusal.event.reason}.`,
       sections: ['5.1', '5.3'],
     };
   }
@@ -208,17 +211,17 @@ function explainAppend(message: MessageDetail, effects: readonly EventDetail[]):
   if (entries === 0) {
     return {
       title: 'What it says',
-      text: `${from} still leads term ${term}: ${to} need not stand for election. Everything up to entry ${commit} is committed.`,
+      text: `This is a heartbeat: ${from} is still the leader of term ${term}, so ${to} does not need to start an election. All entries up to ${commit} are committed.`,
       sections: ['5.2'],
     };
   }
   const previous = position(numberOf(body, 'prevLogIndex'), numberOf(body, 'prevLogTerm'));
-  const where = previous === 'empty' ? 'at the beginning of the log' : `right behind ${previous}`;
+  const where = previous === 'empty' ? 'at the start of its log' : `after entry ${previous}`;
   const first = (numberOf(body, 'prevLogIndex') ?? 0) + 1;
   const what = entries === 1 ? `entry ${first}` : `entries ${first} to ${first + entries - 1}`;
   return {
     title: 'What it says',
-    text: `${from} gives ${to} ${what}, which belong ${where}. ${to} takes them only if its log has that very place; everything up to entry ${commit} is committed.`,
+    text: `${from} asks ${to} to append ${what} ${where}. ${to} does so only if its log matches the leader's up to that point. All entries up to ${commit} are committed.`,
     sections: ['5.3'],
   };
 }
@@ -228,15 +231,15 @@ function explainAppendReply({ from, to, body }: MessageDetail): Explanation {
     const match = numberOf(body, 'matchIndex') ?? 0;
     return {
       title: 'What it means',
-      text: `${from} says that its log equals ${to}'s up to entry ${match}, on disk. An entry of the leader's own term that a majority holds is committed.`,
+      text: `${from} confirms that its log matches ${to}'s up to entry ${match}, and that those entries are on disk. An entry from the leader's current term is committed once a majority has stored it.`,
       sections: ['5.3', '5.4.2'],
     };
   }
   const reason = textOf(body, 'reason');
   const next = numberOf(body, 'conflictIndex');
   return {
-    title: 'Why it was refused',
-    text: `${from} refused${reason ? `: ${reason}` : ''}.${next === undefined ? '' : ` ${to} may go on from entry ${next}.`}`,
+    title: 'Why it was rejected',
+    text: `${from} rejected the request${reason ? `: ${reason}` : ''}.${next === undefined ? '' : ` ${to} can retry from entry ${next}.`}`,
     sections: ['5.3'],
   };
 }

@@ -15,7 +15,7 @@ export function nodeFacts(
   if (node.votes.length > 0) facts.push([votesName(node, words), node.votes.join(', ')]);
   facts.push([
     words.votedFor,
-    node.votedFor === null && !words.isLed ? 'nobody' : `${node.votedFor ?? 'nobody'} ${inTerm}`,
+    node.votedFor === null && !words.isLed ? 'no one' : `${node.votedFor ?? 'no one'} ${inTerm}`,
   ]);
   if (words.isLed) facts.push(['leader', node.leader ?? 'unknown']);
   else if (node.ownBallot)
@@ -30,11 +30,11 @@ export function nodeFacts(
     [
       'snapshot',
       node.snapshot
-        ? `of ${words.entry} ${count(node.snapshot.index)} @ ${words.named(node.snapshot.term)}`
+        ? `at ${words.entry} ${count(node.snapshot.index)} @ ${words.named(node.snapshot.term)}`
         : 'none',
     ],
-    ['durable to', indexText(node, 'durableIndex')],
-    ['last sync', node.lastSyncNs === null ? '—' : milliseconds(node.lastSyncNs / 1e6)],
+    ['durable up to', indexText(node, 'durableIndex')],
+    ['last fsync', node.lastSyncNs === null ? '—' : milliseconds(node.lastSyncNs / 1e6)],
   );
   // A message from the leader resets a follower's timer without a trace event, so the recorded deadline is
   // only a lower bound.
@@ -43,11 +43,11 @@ export function nodeFacts(
     facts.push(['times out', `in ${span(leftNs)}${node.role === 'follower' ? ' at the earliest' : ''}`]);
   if (!node.error || failed) return facts;
   if (node.refusedLogs === undefined)
-    facts.push(['last refusal', `by it or to it: ${words.reason(node.error)}`]);
+    facts.push(['last rejection', `sent or received: ${words.reason(node.error)}`]);
   else {
     const { candidate, voter } = node.refusedLogs;
-    const why = `the candidate's log ended with entry ${candidate.index} of term ${candidate.term}, its own with entry ${voter.index} of term ${voter.term}`;
-    facts.splice(1, 0, ['refused a vote', why]);
+    const why = `the candidate's log ended at entry ${candidate.index} (term ${candidate.term}), but this node's ended at entry ${voter.index} (term ${voter.term})`;
+    facts.splice(1, 0, ['denied a vote', why]);
   }
   return facts;
 }
@@ -69,12 +69,12 @@ export function appliedText(node: NodeState): string {
 
 export function processWords({ pid, incarnation, port, status }: NodeState): string {
   // A running node has a process, even if the trace does not record its pid.
-  if (pid === null) return status === 'running' ? `not known, incarnation ${incarnation}` : 'none';
+  if (pid === null) return status === 'running' ? `pid unknown, incarnation ${incarnation}` : 'none';
   return `pid ${pid}, incarnation ${incarnation}${port ? `, port ${port}` : ''}`;
 }
 
 function votesName({ role }: NodeState, { votes }: ProtocolWords): string {
-  if (role === 'pre-candidate') return 'promises so far';
+  if (role === 'pre-candidate') return 'pre-votes so far';
   return role === 'candidate' ? `${votes} so far` : 'elected by';
 }
 
@@ -86,14 +86,12 @@ export function logWords(
   if (logUntold === true) return 'unknown';
   if (lastIndex === 0) return 'empty';
   const held =
-    lastIndex > compacted
-      ? `${count(compacted + 1)} – ${count(lastIndex)}`
-      : `no ${words.entry} behind its snapshot`;
-  return compacted === 0 ? held : `${held}, before that a snapshot`;
+    lastIndex > compacted ? `${count(compacted + 1)} – ${count(lastIndex)}` : `no ${words.entries}`;
+  return compacted === 0 ? held : `${held}, after a snapshot`;
 }
 
 /** Describes a leader's lease. The trace records when a lease is acquired and lost, but not its renewals. */
 function leaseWords({ lease }: NodeState, atNs: number): string {
   if (lease === null) return 'none';
-  return `held for ${span(Math.max(0, atNs - lease.sinceNs))}, ${milliseconds(lease.forMs)} each`;
+  return `held for ${span(Math.max(0, atNs - lease.sinceNs))}, ${milliseconds(lease.forMs)} per renewal`;
 }

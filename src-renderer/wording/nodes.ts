@@ -32,14 +32,14 @@ export function nodeSentence(node: NodeState, atNs: number, words: ProtocolWords
 /** Describes a leadership or snapshot transfer in progress, or returns null if there is none. */
 function task(node: NodeState): string | null {
   const { incoming, transfer } = node;
-  if (transfer) return `hands over to ${transfer.to}`;
+  if (transfer) return `transfer to ${transfer.to}`;
   if (incoming) return `snapshot ${percent(incoming.bytes, incoming.total)}`;
   return null;
 }
 
 /** Formats a fraction as a percentage, rounded down: `64%`. */
 export function percent(part: number, whole: number): string {
-  return `${whole > 0 ? Math.floor((100 * part) / whole) : 0} %`;
+  return `${whole > 0 ? Math.floor((100 * part) / whole) : 0}%`;
 }
 
 /** The label for a leader that cannot reach a quorum. */
@@ -73,8 +73,8 @@ export function nodeDetail(
   if (node.role === 'leader')
     return `${words.commitShort} ${count(node.commit)}${node.lease ? ' · lease' : ''}`;
   if (node.role === 'candidate') return counted(node.votes.length, words.vote);
-  if (node.role === 'pre-candidate') return counted(node.votes.length, 'promise');
-  if (node.role === 'learner' && words.isLed) return node.leader ? `hears ${node.leader}` : 'hears nobody';
+  if (node.role === 'pre-candidate') return counted(node.votes.length, 'pre-vote');
+  if (node.role === 'learner' && words.isLed) return node.leader ? `follows ${node.leader}` : 'no leader';
   if (!words.isLed) return node.ownBallot ? ownBallotWords(node.ownBallot, words) : '';
   return node.votedFor ? `${words.vote} ${node.votedFor}` : words.noVote;
 }

@@ -16,30 +16,30 @@ export function paxosFacts({ type, body }: MessageDetail, { number }: ProtocolWo
     case 'Promise':
       return [
         ...slot('slots from', 'from'),
-        { name: 'had accepted', value: slotsIn(body) ?? 'nothing there' },
-        ...slot('chosen to', 'chosenTo'),
-        ...slot('more from', 'next'),
+        { name: 'had accepted', value: slotsIn(body) ?? 'nothing' },
+        ...slot('chosen up to', 'chosenTo'),
+        ...slot('continues at', 'next'),
       ];
     case 'Accept':
       return [
         { name: 'proposes', value: slotsIn(body) ?? 'nothing' },
-        ...slot('chosen to', 'chosenTo'),
+        ...slot('chosen up to', 'chosenTo'),
         ...slot('round', 'round'),
       ];
     case 'Accepted':
       return [{ name: 'accepted', value: rangesIn(body) }, ...slot('round', 'round')];
     case 'Reject':
       return [
-        { name: 'refused', value: textOf(body, 'what') ?? 'unknown' },
+        { name: 'rejected', value: textOf(body, 'what') ?? 'unknown' },
         { name: 'has promised', value: number(numberOf(body, 'promised') ?? 0) },
       ];
     case 'Learn':
-      return slot('asks from slot', 'from');
+      return slot('from slot', 'from');
     case 'Chosen':
-      return [{ name: 'teaches', value: slotsIn(body) ?? 'nothing' }, ...slot('chosen to', 'chosenTo')];
+      return [{ name: 'contains', value: slotsIn(body) ?? 'nothing' }, ...slot('chosen up to', 'chosenTo')];
     case 'InstallSnapshot':
       return [
-        ...slot('snapshot to slot', 'lastIndex'),
+        ...slot('snapshot at slot', 'lastIndex'),
         {
           name: 'bytes',
           value: `${count(numberOf(body, 'data') ?? 0)} of ${count(numberOf(body, 'total') ?? 0)}`,
@@ -47,15 +47,15 @@ export function paxosFacts({ type, body }: MessageDetail, { number }: ProtocolWo
       ];
     case 'InstallSnapshotReply':
       return [
-        ...slot('snapshot to slot', 'lastIndex'),
+        ...slot('snapshot at slot', 'lastIndex'),
         { name: 'installed', value: flagOf(body, 'installed') ? 'yes' : 'not yet' },
       ];
     case 'ReadIndex':
-      return slot('question', 'context');
+      return slot('request', 'context');
     case 'ReadIndexReply':
-      return [...slot('to question', 'context'), ...slot('read up to slot', 'index')];
+      return [...slot('for request', 'context'), ...slot('read up to slot', 'index')];
     default:
-      return [...slot('chosen to', 'chosenTo'), ...slot('round', 'round')];
+      return [...slot('chosen up to', 'chosenTo'), ...slot('round', 'round')];
   }
 }
 
@@ -94,8 +94,8 @@ export function explainPaxos(
   const refusal = effects.find(({ event }) => event.source === to && event.kind === 'refuse');
   if (refusal?.event.kind === 'refuse')
     return {
-      title: 'Why it was refused',
-      text: `${to} refused: ${words.reason(refusal.event.reason)}.`,
+      title: 'Why it was rejected',
+      text: `${to} rejected it: ${words.reason(refusal.event.reason)}.`,
       sections: ['2.2'],
     };
   return explainSaid(message, words);
@@ -114,78 +114,81 @@ function explainSaid({ type, from, to, term, body }: MessageDetail, words: Proto
     case 'Prepare':
       return says(
         words.isLed
-          ? `${from} wants to lead ${ballot}. It asks ${to} to promise that it will accept nothing of a lower ballot, and to tell what it has accepted from slot ${count(numberOf(body, 'from') ?? 1)} on.`
-          : `${from} wants to propose a value for slot ${count(numberOf(body, 'from') ?? 1)} in ${ballot}. It asks ${to} to promise that it will accept nothing of a lower ballot there, and to tell what it has accepted.`,
+          ? `${from} wants to lead ${ballot}. It asks ${to} to promise not to accept any lower ballot, and to report the values it has accepted from slot ${count(numberOf(body, 'from') ?? 1)} onwards.`
+          : `${from} wants to propose a value for slot ${count(numberOf(body, 'from') ?? 1)} in ${ballot}. It asks ${to} to promise not to accept any lower ballot for that slot, and to report any value it has accepted.`,
         '2.2',
         '3',
       );
     case 'Promise':
       return says(
-        `${from} promises ${to} to accept nothing below ${ballot}, and tells what it had accepted. With such promises of a quorum ${to} ${words.isLed ? 'leads' : 'may propose'}; where values were accepted it must propose the one of the highest ballot again.`,
+        `${from} promises ${to} not to accept anything below ${ballot}, and reports the values it has already accepted. With promises from a quorum, ${to} ${words.isLed ? 'becomes leader' : 'may propose'}. For a slot that already has accepted values, it must propose the one from the highest ballot.`,
         '2.2',
         '3',
       );
     case 'Reject': {
       const reason = textOf(body, 'reason');
       return {
-        title: 'Why it was refused',
-        text: `${from} refused${reason ? `: ${words.reason(reason)}` : ''}. Now ${to} knows which ballot it has to outbid.`,
+        title: 'Why it was rejected',
+        text: `${from} rejected the request${reason ? `: ${words.reason(reason)}` : ''}. ${to} now knows which ballot it has to exceed.`,
         sections: ['2.2'],
       };
     }
     case 'Accept':
       return says(
-        `${from} proposes values to ${to} in ${ballot}. ${to} accepts them unless it has promised a higher ballot; once a quorum has them on disk they are chosen. ${chosen}.`,
+        `${from} proposes values to ${to} in ${ballot}. ${to} accepts them unless it has promised a higher ballot. They are chosen once a quorum has them on disk. ${chosen}.`,
         '2.2',
         '3',
       );
     case 'Accepted':
       return says(
-        `${from} has these slots on its disk as accepted in ${ballot}. When a quorum says so, ${to} knows their values as chosen, whatever became of the slots before them.`,
+        `${from} has accepted these slots in ${ballot} and written them to disk. Once a quorum has done so, ${to} knows that their values are chosen, even if earlier slots are not.`,
         '2.2',
         '2.3',
       );
     case 'Heartbeat':
       return says(
         words.isLed
-          ? `${from} still leads ${ballot}, so ${to} need not prepare one of its own. ${chosen}.`
-          : `${from} tells ${to} what it knows, so that nobody stays behind who missed a message. ${chosen}.`,
+          ? `This is a heartbeat: ${from} still leads ${ballot}, so ${to} does not need to prepare its own ballot. ${chosen}.`
+          : `${from} tells ${to} how many slots are chosen, so that a node that missed a message can catch up. ${chosen}.`,
         '2.4',
       );
     case 'HeartbeatReply':
-      return says(`${from} still hears ${to}, and has promised no higher ballot.`, '2.4');
+      return says(`${from} can still hear ${to}, and has not promised a higher ballot.`, '2.4');
     case 'Learn':
       return says(
-        `${from} lacks chosen values from slot ${count(numberOf(body, 'from') ?? 1)} on and asks ${to} for them. Any node may teach${words.isLed ? ', not the leader alone' : ''}.`,
+        `${from} is missing chosen values from slot ${count(numberOf(body, 'from') ?? 1)} onwards, and asks ${to} for them. Any node can help it catch up${words.isLed ? ', not only the leader' : ''}.`,
         '2.3',
       );
     case 'Chosen':
       return says(
-        `${from} teaches ${to} values that are chosen, so ${to} takes them without a ballot.`,
+        `${from} sends ${to} values that are already chosen, so ${to} can store them without a ballot.`,
         '2.3',
       );
     case 'InstallSnapshot':
       return says(
-        `${to} asked for slots that ${from} has compacted, so ${from} sends the state that all slots up to ${count(numberOf(body, 'lastIndex') ?? 0)} led to: ${size(numberOf(body, 'data') ?? 0)} of it here.`,
+        `${to} asked for slots that ${from} has compacted, so ${from} sends a snapshot of the state as of slot ${count(numberOf(body, 'lastIndex') ?? 0)}. This message carries ${size(numberOf(body, 'data') ?? 0)} of it.`,
         '2.3',
       );
     case 'InstallSnapshotReply':
       return says(
         flagOf(body, 'installed')
-          ? `${from} holds the snapshot, durably.`
-          : `${from} has taken this part of the snapshot and waits for the next.`,
+          ? `${from} has the snapshot on disk.`
+          : `${from} has received this chunk of the snapshot and is waiting for the next.`,
         '2.3',
       );
     case 'ReadIndex':
       return says(
-        `Clients want to read from ${from}. It asks ${to}, the leader, up to which slot all is chosen.`,
+        `Clients want to read from ${from}, so it asks the leader, ${to}, up to which slot all values are chosen.`,
         '3',
       );
     case 'ReadIndexReply': {
       const index = numberOf(body, 'index');
       const reason = textOf(body, 'reason');
       return index === undefined
-        ? says(`${from} cannot say what is chosen${reason ? `: ${words.reason(reason)}` : ''}.`, '3')
+        ? says(
+            `${from} cannot confirm which slots are chosen${reason ? `: ${words.reason(reason)}` : ''}.`,
+            '3',
+          )
         : says(`${to} may serve its reads once it has applied slot ${count(index)}.`, '3');
     }
     default:

@@ -6,7 +6,7 @@ const RULES: Readonly<Record<string, RuleText>> = {
   ...RULE_BOOK,
   [LINEARIZABILITY]: {
     name: 'Linearizability',
-    says: 'What the clients saw is what one copy of the data would have shown them.',
+    says: 'Every client result is consistent with a single copy of the data.',
     source: 'Herlihy and Wing 1990',
   },
 };

@@ -15,14 +15,14 @@ export function verificationWords(verification: Verification): VerificationWords
     case 'waiting':
       return {
         text: 'not verified yet',
-        title: 'It comes from elsewhere and is read through before long; it can be used meanwhile.',
+        title: 'This is an external trace and will be verified shortly. You can use it in the meantime.',
         tone: 'text-t2',
         stands: true,
       };
     case 'verifying':
       return {
-        text: `verifying ${Math.floor(verification.share * 100)} %`,
-        title: `${bytes(verification.bytes)} of ${bytes(verification.ofBytes)} are read through. The trace can be used meanwhile.`,
+        text: `verifying ${Math.floor(verification.share * 100)}%`,
+        title: `Verified ${bytes(verification.bytes)} of ${bytes(verification.ofBytes)}. You can use the trace in the meantime.`,
         tone: 'text-t2',
         stands: true,
       };
@@ -31,7 +31,7 @@ export function verificationWords(verification: Verification): VerificationWords
     case 'sound':
       return {
         text: 'verified',
-        title: 'It comes from elsewhere, was read through, and is sound.',
+        title: 'This external trace has been verified and is intact.',
         tone: 'text-t2',
         stands: false,
       };

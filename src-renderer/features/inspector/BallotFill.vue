@@ -78,7 +78,7 @@ const takenUp = computed(() => {
   const taken = answer.value?.takenUp;
   if (!taken) return [];
   return [
-    { name: 'proposed again', spans: taken.again },
+    { name: 're-proposed', spans: taken.again },
     { name: 'filled with no-ops', spans: taken.noOps },
   ].filter(({ spans }) => spans.length > 0);
 });
@@ -105,7 +105,7 @@ function follow(index: number): void {
             class="cursor-pointer text-accent hover:underline"
             @click="follow(answer.slot)"
           >
-            of slot {{ count(answer.slot) }}
+            for slot {{ count(answer.slot) }}
           </button>
           <span v-else class="text-t3">nothing proposed</span>
         </template>
@@ -136,7 +136,7 @@ function follow(index: number): void {
       </ul>
     </div>
     <p v-if="answer" class="text-t3">
-      Pale: answered, and {{ answer.proposer }} has not heard it. The line is the quorum.
+      Pale boxes are replies that {{ answer.proposer }} has not received yet. The line marks the quorum.
     </p>
     <p v-for="{ name, spans } in takenUp" :key="name" class="mt-2" data-testid="taken-up">
       <span class="mr-2 font-semibold">{{ name }}</span>

@@ -3,9 +3,9 @@ import type { AnswerStage, BallotPhase } from '../../../src-main/api/index.ts';
 
 const STAGES: readonly (readonly [AnswerStage, string])[] = [
   ['counted', 'counted'],
-  ['given', 'answered, not heard yet'],
-  ['refused', 'refused'],
-  ['awaited', 'awaited'],
+  ['given', 'replied, not yet received'],
+  ['refused', 'rejected'],
+  ['awaited', 'no reply yet'],
 ];
 
 /** Describes one phase: `Quorum reached. Counted: n2, n1. No reply yet: n3.` */
@@ -17,6 +17,6 @@ export function phaseInWords({ needed, answers }: BallotPhase): string {
     const nodes = by(stage);
     return nodes.length === 0 ? [] : [`${words}: ${nodes.join(', ')}`];
   });
-  const first = lacking <= 0 ? 'a quorum has answered' : `${lacking} more needed`;
+  const first = lacking <= 0 ? 'quorum reached' : `${lacking} more needed`;
   return `${[first, ...told].map((part) => part.charAt(0).toUpperCase() + part.slice(1)).join('. ')}.`;
 }
