@@ -1,10 +1,17 @@
-/** Changes the bookmarks of an open trace. Who calls it has the right to write the file: its recorder, or a writer once there is none. */
+/**
+ * Edits the bookmarks of an open trace. The caller must own the file: it is either the recorder or, once
+ * recording has ended, a writer process.
+ */
 import type { BookmarkChange } from './model/rows.ts';
 import type { SqliteDatabase } from './sqlite.ts';
 
 export const BOOKMARKS_MAX = 1_000;
 
-/** @throws with a sentence for the user when the bookmark is not there, or there are too many */
+/**
+ * Adds, changes or removes a bookmark.
+ *
+ * @throws With a user-facing message if the bookmark does not exist or there are too many.
+ */
 export function changeBookmarks(database: SqliteDatabase, change: BookmarkChange): void {
   if (change.kind === 'add') {
     const { id, atNs, event, title, note, fromNs, toNs, createdAt } = change.bookmark;

@@ -1,4 +1,4 @@
-/** Reads and writes the table `coverage` of a trace. */
+/** Reads and writes the `coverage` table of a trace. */
 import { ASPECTS, readCoverage, type Coverage } from './model/coverage.ts';
 import type { SqliteDatabase } from './sqlite.ts';
 

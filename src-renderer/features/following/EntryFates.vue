@@ -5,7 +5,10 @@ import type { EntryFate, Holding, NodeFate } from './entry-fate.ts';
 import type { MomentTone } from './followed-story.ts';
 import { useFollowingStore } from './following-store.ts';
 
-/** What became of a write: each entry that it was written as, whether it counts, and who has it. A node leads to the moment. */
+/**
+ * Shows the outcome of a write: each log entry that it became, whether that was committed, and which nodes
+ * have it. Clicking a node moves the cursor to its event.
+ */
 defineProps<{ fates: readonly EntryFate[] }>();
 const run = useRunStore();
 const following = useFollowingStore();

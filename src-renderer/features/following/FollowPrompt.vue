@@ -7,7 +7,7 @@ import { useViewStore } from '../../stores/view.ts';
 import { parseEntry } from './follow-target.ts';
 import { useFollowingStore } from './following-store.ts';
 
-/** Asks which entry, or which operation, is to be followed. */
+/** Asks the user which entry or operation to follow. */
 const following = useFollowingStore();
 const run = useRunStore();
 const selection = useSelectionStore();
@@ -27,7 +27,7 @@ watch(
   },
 );
 
-/** What the selection speaks of. */
+/** Returns a default input based on the current selection. */
 async function suggestion(asking: 'entry' | 'operation'): Promise<string> {
   const item = selection.item;
   if (item?.kind === 'operation' && asking === 'operation') return item.id;
@@ -58,7 +58,7 @@ async function go(): Promise<void> {
     await show(() => following.follow({ kind: 'operation', id }));
   }
 }
-/** Not found: the prompt stays and says so. */
+/** Follows the item. If it is not found, the prompt stays open and shows the error. */
 async function show(follow: () => Promise<void>): Promise<void> {
   await follow();
   if (following.error !== null) {

@@ -11,7 +11,7 @@ import type { MomentTone } from './followed-story.ts';
 import { missingLines } from './missing-lines.ts';
 import { useFollowingStore } from './following-store.ts';
 
-/** What is followed, step by step, with the time between the steps, and what never happened. */
+/** Shows the followed item step by step, with the time between steps and the steps that never happened. */
 const following = useFollowingStore();
 const run = useRunStore();
 const followed = computed(() => following.followed);
@@ -36,7 +36,7 @@ function sinceWords(ns: number): string {
   return ns === 0 ? 'at once' : `+ ${formatDuration(ns)}`;
 }
 const whole = computed(() => {
-  // What becomes of the log later is no part of it.
+  // Compaction happens much later, so it does not count towards the total time.
   const moments = (followed.value?.moments ?? []).filter(({ label }) => label !== 'compacted');
   const [first, last] = [moments[0], moments.at(-1)];
   return first && last && last.atNs > first.atNs ? formatDuration(last.atNs - first.atNs) : null;
@@ -49,7 +49,7 @@ watch(
     await nextTick();
     const current = list.value?.querySelector<HTMLElement>('[aria-current]');
     if (!list.value || !current) return;
-    // The list alone: what became of it stays in sight above.
+    // Scroll only the list, so that the summary above it stays visible.
     const top = current.offsetTop - list.value.offsetTop;
     const { scrollTop, clientHeight } = list.value;
     if (top < scrollTop) list.value.scrollTop = top;
@@ -115,7 +115,7 @@ watch(
             @click="following.goTo(row.moment)"
           >
             <span class="mono text-t2">{{ formatMoment(row.moment.atNs, 6).replace(' s', '') }}</span>
-            <!-- The quietest text cannot be read on the ground of the row that one is at. -->
+            <!-- The faintest text colour is unreadable on the background of the current row. -->
             <span
               class="mono text-right whitespace-nowrap"
               :class="at === following.position ? 'text-t2' : 'text-t3'"

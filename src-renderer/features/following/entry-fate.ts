@@ -1,4 +1,7 @@
-/** What became of a write in the end, and who has it: the short answer above the steps of what is followed. Pure. */
+/**
+ * Summarizes the outcome of a write and which nodes have it. The summary appears above the steps of the
+ * followed item. Pure.
+ */
 import type {
   EntryStory,
   EventId,
@@ -14,13 +17,13 @@ import { capital, count, counted } from '../../wording/figures.ts';
 import { formatDuration, formatMoment } from '../../wording/time.ts';
 import type { MomentTone } from './followed-story.ts';
 
-/** What a node has of an entry: `never`, where it did not reach it. */
+/** Whether a node has an entry. `never` means that the entry never reached it. */
 export type Holding = 'has' | 'removed' | 'lost' | 'never';
 
 export interface NodeFate {
   readonly node: NodeId;
   readonly holding: Holding;
-  /** How it came to that; null for `never`. */
+  /** The event that led to this state, or null for `never`. */
   readonly event: EventId | null;
 }
 
@@ -28,7 +31,7 @@ export interface EntryFate {
   readonly index: LogIndex;
   readonly term: Term;
   readonly isCommitted: boolean;
-  /** It changed nothing, because the same operation had been applied before. */
+  /** True if the entry had no effect because the same operation had already been applied. */
   readonly isRepeated: boolean;
   readonly tone: MomentTone;
   readonly sentence: string;
@@ -67,7 +70,7 @@ export function entryFate(story: EntryStory, words: ProtocolWords): EntryFate {
   return { ...common, tone: 'fault', sentence: `Never ${words.committed}, and nobody has it. ${gone.text}.` };
 }
 
-/** `Committed at 2.204 s, 14.3 ms after n1 wrote it.` */
+/** Describes when an entry was committed: `Committed at 2.204 s, 14.3 ms after n1 wrote it.` */
 function committedSentence(
   { atNs }: StoryMoment,
   moments: readonly StoryMoment[],
@@ -79,7 +82,7 @@ function committedSentence(
   return `${capital(committed)} at ${formatMoment(atNs, 3)}${since}.`;
 }
 
-/** Those that had it, and those of which the story says that it never reached them. */
+/** Lists the nodes that ever had the entry, and those that it never reached. */
 function nodesOf({ moments, missing }: EntryStory): NodeFate[] {
   const fates = new Map<NodeId, NodeFate>();
   for (const { node } of missing) if (node !== null) fates.set(node, { node, holding: 'never', event: null });
@@ -91,7 +94,7 @@ function nodesOf({ moments, missing }: EntryStory): NodeFate[] {
   return [...fates.values()].sort((a, b) => a.node.localeCompare(b.node, 'en', { numeric: true }));
 }
 
-/** Whether a client's write took effect, and whether the client knows; null for a read, which leaves nothing. */
+/** Describes whether a write took effect and whether its client knows. Returns null for a read. */
 export function operationFate(
   { operation: { call, outcome, invokedNs, completedNs }, entries }: OperationStory,
   fates: readonly EntryFate[],
@@ -120,7 +123,7 @@ export function operationFate(
   return { tone: 'fault', sentence: 'It took no effect.' };
 }
 
-/** Of a write that is committed: what its client was told. */
+/** Describes a committed write for each outcome that its client can see. */
 const KNOWN = {
   ok: { tone: 'ok', sentence: 'It took effect, and its client knows.' },
   fail: { tone: 'plain', sentence: 'It was decided and changed nothing; its client knows why.' },

@@ -1,20 +1,20 @@
-/** What can be followed, and how links and prompts name it. Pure. */
+/** The things that can be followed, and their text form in links and prompts. Pure. */
 import { RAFT_WORDS } from '../../../src-main/api/index.ts';
 import type { ProtocolWords } from '../../../src-main/api/index.ts';
 
 export type FollowTarget =
-  /** An event, or the message that it sent: what led to it and what came of it. */
+  /** An event or the message that it sent, with its causes and effects. */
   | { readonly kind: 'message'; readonly id: string }
   | { readonly kind: 'entry'; readonly index: number; readonly term: number | null }
   | { readonly kind: 'operation'; readonly id: string };
 
-/** `entry:1353@5`, `operation:c1/7`, `message:n3/1/204`, as it stands in links. */
+/** Formats a target for use in a link: `entry:1353@5`, `operation:c1/7` or `message:n3/1/204`. */
 export function formatTarget(target: FollowTarget): string {
   if (target.kind === 'entry') return `entry:${target.index}${target.term === null ? '' : `@${target.term}`}`;
   return `${target.kind}:${target.id}`;
 }
 
-/** Null for anything else. */
+/** Parses a target from a link. Returns null if the text is invalid. */
 export function parseTarget(text: string): FollowTarget | null {
   const [, kind, rest] = /^(message|entry|operation):(.{1,80})$/.exec(text) ?? [];
   if (kind === undefined || rest === undefined) return null;
@@ -22,7 +22,7 @@ export function parseTarget(text: string): FollowTarget | null {
   return kind === 'message' ? { kind, id: rest } : { kind: 'operation', id: rest };
 }
 
-/** `1353`, `1,353` or `1353@5` as people type it; `1353@5.n2` in a run of Paxos. */
+/** Parses an entry as a user types it: `1353`, `1,353`, `1353@5` or, in Paxos, `1353@5.n2`. */
 export function parseEntry(
   text: string,
   { numbers }: Pick<ProtocolWords, 'numbers'> = RAFT_WORDS,

@@ -1,4 +1,7 @@
-/** What is followed, as drawing and inspector want it: the answers of three queries in one form. Pure. */
+/**
+ * Converts the results of the entry, operation and chain queries to one shape for the timeline and the
+ * inspector. Pure.
+ */
 import { RAFT_WORDS } from '../../../src-main/api/index.ts';
 import type {
   EntryStory,
@@ -30,10 +33,10 @@ export interface FollowedMoment {
   /** A node, or `load` for the clients. */
   readonly node: SourceId;
   readonly atNs: Nanoseconds;
-  /** One or two words: `durable`. */
+  /** A short label, such as `durable`. */
   readonly label: string;
   readonly tone: MomentTone;
-  /** A whole sentence. */
+  /** A one-sentence description. */
   readonly text: string;
   readonly event: EventId;
   readonly message: MessageId | null;
@@ -43,21 +46,21 @@ export interface Followed {
   readonly kind: FollowTarget['kind'];
   readonly target: FollowTarget;
   readonly title: string;
-  /** The copies that belong to it, in order of sending. */
+  /** The related messages, in the order in which they were sent. */
   readonly rows: readonly MessageRow[];
-  /** Their ids. */
+  /** The ids of those messages. */
   readonly messages: ReadonlySet<MessageId>;
-  /** In order of time. */
+  /** The steps, in time order. */
   readonly moments: readonly FollowedMoment[];
   readonly missing: readonly MissingStep[];
-  /** What it says beside its title: the command, the outcome. */
+  /** A subtitle, such as the command or its outcome. */
   readonly note: string | null;
-  /** What became of the entries that it is about, and in a sentence of the whole. */
+  /** The outcomes of the related entries. `outcome` summarizes them for an operation. */
   readonly fates: readonly EntryFate[];
   readonly outcome: { readonly tone: MomentTone; readonly sentence: string } | null;
-  /** Other entries that stood in the same place on some node. */
+  /** Other entries that any node held at the same index. */
   readonly others: readonly { readonly index: LogIndex; readonly term: Term }[];
-  /** The client's operation behind an entry. */
+  /** The client operation that created the entry. */
   readonly operation: OperationId | null;
 }
 
@@ -82,7 +85,7 @@ const LABELS: Record<StoryStage, string> = {
   completed: 'completed',
 };
 
-/** A value comes into a slot again with each ballot that takes it up. */
+/** The labels for stages that repeat in each ballot that proposes the value. */
 const IN_BALLOT: Partial<Record<StoryStage, string>> = {
   created: 'proposed',
   adopted: 'proposed again',
@@ -110,7 +113,7 @@ export function followedEntry(
   const { index, term, otherTerms, command, moments, missing, operation } = story;
   return {
     kind: 'entry',
-    // With its term, so that a link leads to this one although another came to stand there.
+    // Include the term, so that a link still leads to this entry if another one replaces it.
     target: target.kind === 'entry' ? { ...target, term } : target,
     title: `${capital(words.entry)} ${count(index)} of ${words.named(term)}`,
     ...copiesOf([story]),
@@ -147,7 +150,7 @@ export function followedOperation(
   };
 }
 
-/** `put lamp on`, `cas lamp off on`, `get lamp`. */
+/** Formats an operation as a command: `put lamp on`, `cas lamp off on`, `get lamp`. */
 export function operationWords({
   call,
   key,
@@ -157,7 +160,7 @@ export function operationWords({
   return withoutFilling([call, key, expected ?? null, value].filter((word) => word !== null).join(' '));
 }
 
-/** Moments on one node at one time stay as they were recorded. */
+/** Sorts steps by time. Simultaneous steps on one node keep their recorded order. */
 function inOrder(a: StoryMoment, b: StoryMoment): number {
   if (a.atNs !== b.atNs || a.where !== b.where) return a.atNs - b.atNs;
   return seqOf(a.event) - seqOf(b.event);
@@ -191,7 +194,7 @@ function momentOf(
     node: where,
     atNs,
     label: good ? label : `${label}: ${outcome}`,
-    // A node that does not lead refuses, and the client goes on to the next.
+    // A rejection is normal: a node that is not the leader rejects the request, and the client tries another.
     tone: good ? (TONES[stage] ?? 'plain') : outcome === 'refused' ? 'plain' : 'fault',
     text,
     event,
@@ -199,7 +202,10 @@ function momentOf(
   };
 }
 
-/** What led to an event and what came of it. That a message arrived is left out: its arrow shows it, and it leads nowhere. */
+/**
+ * Builds the steps for an event's causes and effects. Arrivals are omitted, because the message arrow shows
+ * them and they have no effects.
+ */
 export function followedChain(
   target: FollowTarget,
   id: EventId,

@@ -5,7 +5,10 @@ import { useSelectionStore } from '../../stores/selection.ts';
 import type { FollowTarget } from './follow-target.ts';
 import { useFollowingStore } from './following-store.ts';
 
-/** Following a message to its cause and effects, an entry through the cluster, an operation from call to reply. */
+/**
+ * Returns the commands that follow a message's causes and effects, an entry through the cluster, or an
+ * operation from call to reply.
+ */
 export function followingCommands(): CommandDefinition[] {
   const run = useRunStore();
   const selection = useSelectionStore();
@@ -13,7 +16,7 @@ export function followingCommands(): CommandDefinition[] {
   const history = useHistoryStore();
   const open = (): boolean => run.runId !== null && run.endNs > 0;
 
-  /** What the selection leads to: an operation's story, else the causes and effects of an event. */
+  /** Returns the follow target for the current selection: an operation, or an event's causes and effects. */
   function selected(): FollowTarget | null {
     const item = selection.item;
     if (item?.kind === 'message' || item?.kind === 'event') return { kind: 'message', id: item.id };

@@ -14,16 +14,16 @@ import { formatTarget } from './follow-target.ts';
 import type { Followed, FollowedMoment } from './followed-story.ts';
 import { followedChain, followedEntry, followedOperation } from './followed-story.ts';
 
-/** Causes and effects that are followed; a leader's timer leads to much. */
+/** The maximum number of causes and effects to fetch. A leader's timer can have very many. */
 const CHAIN_MAX = 200;
-/** What is followed in a run that goes on is looked at again so often. */
+/** How often the followed item is refreshed in a live run. */
 const LIVE_MS = 1_000;
-/** What takes less of the Timeline's width than this cannot be told apart in it. */
+/** An item narrower than this fraction of the timeline is too small to make out. */
 const DOT_SHARE = 0.03;
 
 /**
- * What is followed through the cluster until somebody lets go of it: a message with its causes and effects, a log entry, or a client's
- * operation. It stays while the cursor and the selection move.
+ * Holds the item that the user is following: a message with its causes and effects, a log entry, or a client
+ * operation. It stays pinned while the cursor and the selection change.
  */
 export const useFollowingStore = defineStore('following', () => {
   const run = useRunStore();
@@ -34,12 +34,12 @@ export const useFollowingStore = defineStore('following', () => {
   const target = shallowRef<FollowTarget | null>(null);
   const followed = shallowRef<Followed | null>(null);
   const error = ref<string | null>(null);
-  /** What somebody is being asked to name. */
+  /** The kind of item that the prompt is asking for, or null if the prompt is closed. */
   const asking = ref<'entry' | 'operation' | null>(null);
   let wish = 0;
   let looksUnderWay = 0;
 
-  /** Resolves once it is shown, or the error says why it is not. */
+  /** Starts following an item. Resolves once it is shown or `error` is set. */
   async function follow(next: FollowTarget): Promise<void> {
     target.value = next;
     followed.value = null;
@@ -48,8 +48,8 @@ export const useFollowingStore = defineStore('following', () => {
   }
 
   /**
-   * Where nothing of it is in sight, or an entry or operation would be a dot, the Timeline shows it from its beginning to where it came
-   * about. Causes reach far back; of them the selected event is in sight.
+   * Zooms the timeline to the item, from its start to its first success, if it is off screen or too small to
+   * see. For a causal chain, which can reach far back, any visible step is enough.
    */
   function reveal({ kind, moments }: Followed): void {
     const [first, last] = [moments[0], moments.at(-1)];
@@ -58,7 +58,7 @@ export const useFollowingStore = defineStore('following', () => {
     const told = kind === 'message' ? moments : [first, done];
     const inSight = told.some(({ atNs }) => contains(timeline.view, atNs));
     const isDot = kind !== 'message' && done.atNs - first.atNs < spanOf(timeline.view) * DOT_SHARE;
-    // The live edge would carry it out of sight.
+    // Following the live position would scroll the item out of view.
     if (inSight && !isDot && (kind === 'message' || timeline.follow !== 'edge')) return;
     timeline.show(first.atNs, Math.max(done.atNs, first.atNs + 1_000));
   }
@@ -70,7 +70,10 @@ export const useFollowingStore = defineStore('following', () => {
     error.value = null;
   }
 
-  /** Whichever look finds it first reveals it: on a live run the first look may come before the recorder. */
+  /**
+   * Fetches the followed item, and reveals it when it is first found. In a live run, the first query may run
+   * before the item is recorded.
+   */
   async function look(): Promise<void> {
     const wanted = target.value;
     if (!wanted) return;
@@ -88,7 +91,7 @@ export const useFollowingStore = defineStore('following', () => {
         announcer.announce(`Following: ${found.title}.`);
       }
     } catch (cause) {
-      // What was found before stays: the next look may be answered.
+      // Keep the previous result, because the next refresh may succeed.
       if (number === wish && followed.value === null) refuse(sentenceOf(cause));
     } finally {
       looksUnderWay--;
@@ -115,13 +118,16 @@ export const useFollowingStore = defineStore('following', () => {
     return chain.causes.length === 0 ? null : followedChain(wanted, wanted.id, chain, run.words);
   }
 
-  /** Whether this very thing is followed. */
+  /** True if this exact target is being followed. */
   function isFollowed(candidate: FollowTarget): boolean {
     const wanted = formatTarget(candidate);
     return [target.value, followed.value?.target].some((one) => one && formatTarget(one) === wanted);
   }
 
-  /** Where the cursor stands among the moments: the one that is selected, else the last one not behind the cursor; -1 before the first. */
+  /**
+   * The index of the current step: the selected one, or else the last one at or before the cursor. It is -1
+   * before the first step.
+   */
   const position = computed(() => {
     const moments = followed.value?.moments ?? [];
     const item = selection.item;
@@ -131,7 +137,7 @@ export const useFollowingStore = defineStore('following', () => {
     return chosen >= 0 ? chosen : moments.findLastIndex(({ atNs }) => atNs <= cursor.atNs);
   });
 
-  /** To the next or previous moment of what is followed. */
+  /** Moves to the next or previous step of the followed item. */
   function step(direction: 'next' | 'previous'): void {
     const moments = followed.value?.moments ?? [];
     const at = position.value;
@@ -152,7 +158,7 @@ export const useFollowingStore = defineStore('following', () => {
     announcer.announce(`${formatMoment(moment.atNs, 6)}: ${moment.text}`);
   }
 
-  /** From the selected event or message to what made it happen, or to the first thing that came of it. */
+  /** Moves from the selected event or message to its cause or its first effect. */
   async function walk(towards: 'cause' | 'effect'): Promise<void> {
     const item = selection.item;
     if (item?.kind !== 'event' && item?.kind !== 'message') return;
@@ -179,7 +185,8 @@ export const useFollowingStore = defineStore('following', () => {
   watch(
     () => (run.live && target.value ? Math.floor(run.endNs / (LIVE_MS * 1e6)) : null),
     (tick) => {
-      // On a busy machine each look would overtake the one before, and none would be shown.
+      // Skip the refresh while one is in flight. On a busy machine, each would supersede the last and none
+      // would be shown.
       if (tick !== null && looksUnderWay === 0) void look();
     },
   );
@@ -187,7 +194,7 @@ export const useFollowingStore = defineStore('following', () => {
   return { target, followed, error, asking, position, follow, stop, isFollowed, step, goTo, walk };
 });
 
-/** A message's arrival leads nowhere; that it is taken in does. */
+/** Returns an event's first effect, skipping message arrivals, which have no effects of their own. */
 function firstEffect(effects: readonly EventDetail[], of: EventId): EventDetail | undefined {
   const others = effects.filter(({ id }) => id !== of);
   return others.find(({ event }) => event.kind !== 'arrive') ?? others[0];

@@ -1,12 +1,12 @@
-/** Steps that were never taken, a line a reason. Pure. */
+/** Formats the steps that never happened, with one line per reason. Pure. */
 import type { MissingStep, NodeId } from '../../../src-main/api/index.ts';
 import { listed } from '../../wording/figures.ts';
 
-/** What is said of several nodes in the same words is said once: `never replicated to n1, n3 and n4: …`. */
+/** Merges lines that differ only in the node: `never replicated to n1, n3 and n4: …`. */
 export function missingLines(steps: readonly MissingStep[]): string[] {
   const lines = new Map<string, NodeId[]>();
   for (const { node, text } of steps) {
-    // Only where it is named first: what follows may speak of others.
+    // Replace only the first mention of the node, because the rest of the text may refer to other nodes.
     const form = node === null ? text : text.replace(new RegExp(`\\b${node}\\b`), '\0');
     const nodes = lines.get(form);
     if (nodes === undefined) lines.set(form, node === null ? [] : [node]);

@@ -13,7 +13,7 @@ import BallotFill from './BallotFill.vue';
 import CauseAndEffects from './CauseAndEffects.vue';
 import PaperSections from './PaperSections.vue';
 
-/** One ballot where nobody leads: what it was for, who answered, and who outbid it or which value was chosen, and why. */
+/** Shows one basic Paxos ballot: its slot, the replies, and why it was preempted or its value was chosen. */
 const props = defineProps<{ id: string }>();
 
 const CHAIN_ROWS = 40;
@@ -21,7 +21,7 @@ const run = useRunStore();
 const selection = useSelectionStore();
 const timeline = useTimelineStore();
 const number = computed(() => (/^\d{1,12}$/.test(props.id) ? Number(props.id) : 0));
-/** A ballot of a live run may not be over yet. */
+/** In a live run the ballot may still be in progress, so the query is repeated every second. */
 const { answer, error } = useAsked(
   'ballot',
   () => ({ ballot: number.value, atNs: Math.ceil(run.endNs) }),

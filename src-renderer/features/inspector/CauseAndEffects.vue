@@ -10,7 +10,7 @@ import { messageOf } from '../../wording/events.ts';
 import { useFollowingStore } from '../following/following-store.ts';
 import EventRow from './EventRow.vue';
 
-/** The chain that led to an event and what came of it, in order of time; each leads to its moment. */
+/** Lists the causes and effects of an event in time order. Clicking a row moves the cursor to it. */
 const props = defineProps<{
   causes: readonly EventDetail[];
   effects: readonly EventDetail[];
@@ -38,7 +38,7 @@ const everything = computed(() => {
     return true;
   });
 });
-/** The nearest of both; chains of timers reach far back. */
+/** Only the nearest causes and effects are shown by default, because timer chains can be very long. */
 const rows = computed(() => {
   if (all.value) return everything.value;
   const at = everything.value.findIndex(({ id }) => id === props.currentId);

@@ -12,14 +12,14 @@ import { useExercisesStore } from '../exercises/exercises-store.ts';
 import ForkOrigin from '../fork/ForkOrigin.vue';
 import MemberList from './MemberList.vue';
 
-/** The cluster as a whole, while nothing is selected. */
+/** Shows a summary of the whole cluster when nothing is selected. */
 const displayed = useDisplayedStore();
 const control = useControlStore();
 const run = useRunStore();
-/** Until somebody has guessed, how many are enough is not told: it may be the answer. */
+/** The quorum size is hidden while an exercise question is open, because it may be the answer. */
 const exercises = useExercisesStore();
 
-/** Quorums of Paxos may be other than majorities. */
+/** Paxos quorums do not have to be majorities. */
 const quorums = computed(() => (run.info ? quorumsIn(run.info.options) : MAJORITIES));
 const summary = computed(() => {
   const nodes = displayed.nodes;
@@ -45,14 +45,16 @@ const summary = computed(() => {
       : running.length >= neededOf(nodes.length, quorums.value.accept),
   };
 });
-/** `3`; `2 and 2` while joint. */
+/** Formats a quorum size: `3`, or `2 and 2` for a joint configuration. */
 function sizeOf(quorum: number): string {
   const configuration = summary.value.inForce?.configuration;
   if (!configuration) return String(neededOf(summary.value.nodes.length, quorum));
   const halves = [configuration.outgoing, configuration.voters].filter((half) => half.length > 0);
   return halves.map((half) => neededOf(half.length, quorum)).join(' and ');
 }
-/** Nodes that no fault stops end in order only with their run, one after the other. */
+/**
+ * True if the run is shutting down. A node stops gracefully without a `stop` fault only at the end of a run.
+ */
 const isEnding = computed(() => {
   const stopped = new Set(displayed.faults.flatMap(({ type, targets }) => (type === 'stop' ? targets : [])));
   return displayed.nodes.some(({ id, status }) => status === 'stopped' && !stopped.has(id));

@@ -31,17 +31,18 @@ import BallotFill from './BallotFill.vue';
 import CauseAndEffects from './CauseAndEffects.vue';
 import PaperSections from './PaperSections.vue';
 
-/** One election: how long each phase took, who stood, who voted, and a slow look at it. */
+/** Shows one election: the duration of each phase, the candidates and voters, and a slow-motion replay. */
 const props = defineProps<{ id: string }>();
 
 const CHAIN_ROWS = 40;
-/** A leader may begin to hand over several times. */
+/** A leader may start several leadership transfers, so fetch more than one event. */
 const LAST_WORDS_MAX = 20;
 const run = useRunStore();
 const when = useRunClock();
 const cursor = useCursorStore();
 const timeline = useTimelineStore();
-// An election can gain its first commit after it was selected, so a live one is asked for again with each that the snapshot brings.
+// An election can get its first commit after it is selected, so the query is repeated when the live snapshot
+// has a new election.
 const { answer, error } = useAsked(
   'elections',
   () => ({}),
@@ -55,7 +56,7 @@ const { answer: chain } = useAsked('chain', () =>
   election.value ? { id: election.value.event, limit: CHAIN_ROWS } : null,
 );
 
-/** Without recorded faults, the loss of a leader is explained from what its server logged. */
+/** If the trace has no recorded faults, the loss of a leader is explained from its server log. */
 const hasFaults = computed(() => run.coverage.faults !== 'none');
 
 const phases = computed(() => {
@@ -108,7 +109,7 @@ const facts = computed(() => {
   ];
 });
 
-/** The message by which the leader before asked for this election, if it did. */
+/** True if the previous leader triggered this election with a TimeoutNow message. */
 const handedOver = computed(() => {
   const row = election.value;
   return (
@@ -121,10 +122,10 @@ const handedOver = computed(() => {
     ) ?? false
   );
 });
-/** Says that the user made the winner time out; null if its own timer fired. */
+/** A sentence for the case that an operator forced the winner's election, or null if its own timer fired. */
 const forcedTimeout = computed(() => {
   const leader = election.value?.leader;
-  // Causes reach back through the timers of earlier candidacies.
+  // Use the last trigger, because the causal chain also includes the timers of earlier candidacies.
   const spur = chain.value?.causes.findLast(
     ({ event }) => event.source === leader && (event.kind === 'operator' || event.kind === 'timer-fired'),
   )?.event;
@@ -136,13 +137,13 @@ const sections = computed(() =>
   handedOver.value ? { sections: ['5.2'], dissertation: ['3.10'] } : { sections: run.words.electionSections },
 );
 
-/** The election of the leader before. */
+/** The election of the previous leader. */
 const before = computed(() => {
   const { previousLeader, number = 0 } = election.value ?? {};
   const row = answer.value?.elections.find((other) => other.number === number - 1);
   return row?.leader === previousLeader ? row : undefined;
 });
-/** In logs of servers: how it handed over, and what ended its office. */
+/** For imported server logs, the events that show how the previous leader's term ended. */
 const { answer: lastWords } = useAsked('events', () =>
   !hasFaults.value && before.value
     ? {
@@ -175,7 +176,7 @@ function lossInLogs({ previousLeader, leader, candidates }: ElectionRow): string
 
 const FAULTS: Readonly<Record<string, string>> = { kill: 'was killed', pause: 'was paused' };
 const ENDS = { killed: 'was killed', stopped: 'was stopped', crashed: 'crashed', failed: 'failed' } as const;
-/** What was done to the leader before in the moment in which it was lost. */
+/** The faults and process events at the time the previous leader was lost. */
 const { answer: deeds } = useAsked('events', () => {
   const lostNs = election.value?.lostNs ?? null;
   return !hasFaults.value || lostNs === null
@@ -196,7 +197,7 @@ function deedTo(node: string): string | undefined {
   return undefined;
 }
 
-/** How the leader before was lost. */
+/** Describes how the previous leader was lost. */
 function lossOf(row: ElectionRow): string {
   const { previousLeader, leader, lostNs, firstCandidacyNs } = row;
   const { toCommit, stood } = run.words;

@@ -12,7 +12,7 @@ import { ballotOfEvent } from './ballot-of.ts';
 import BallotFill from './BallotFill.vue';
 import CauseAndEffects from './CauseAndEffects.vue';
 
-/** One event: its sentence, its details, and what it belongs to. */
+/** Shows one event: its description, its fields, and its causes and effects. */
 const props = defineProps<{ id: string }>();
 
 const CHAIN_ROWS = 40;
@@ -25,7 +25,7 @@ const message = computed(() => (detail.value ? messageOf(detail.value) : null));
 const ballot = computed(() =>
   detail.value && hasBallots(run.protocol) ? ballotOfEvent(detail.value.event) : null,
 );
-/** The timer was due at another moment than it had been armed for. */
+/** True if the election timer fired at a different deadline than the one it was set to. */
 const wasPutOff = computed(() => {
   const [armed, fired] = (chain.value?.causes ?? []).slice(-2).map(({ event }) => event);
   if (armed?.kind !== 'timer-armed' || fired?.kind !== 'timer-fired' || fired.timer !== 'election')

@@ -5,7 +5,10 @@ import { useAppearanceStore } from '../../stores/appearance.ts';
 import { formatMoment } from '../../wording/time.ts';
 import { eventColour } from './event-colour.ts';
 
-/** One event in a list: when, what kind by colour, what in words. Pressing it goes there. */
+/**
+ * One row in an event list, with the time, a coloured dot and the description. Clicking it moves the cursor
+ * to the event.
+ */
 const props = defineProps<{ detail: EventDetail; current: boolean }>();
 defineEmits<{ go: [] }>();
 

@@ -17,7 +17,7 @@ import { faultEntry } from '../faults/catalogue.ts';
 import { useFaultsStore } from '../faults/faults-store.ts';
 import CauseAndEffects from './CauseAndEffects.vue';
 
-/** One injected fault. */
+/** Shows one injected fault. */
 const props = defineProps<{ id: string }>();
 
 const CHAIN_ROWS = 40;
@@ -36,7 +36,7 @@ const fault = computed(() => findFault(answer.value?.faults ?? [], props.id) ?? 
 const { answer: chain } = useAsked('chain', () =>
   fault.value ? { id: fault.value.event, limit: CHAIN_ROWS } : null,
 );
-/** It acts now, and can be ended. */
+/** True if the fault is active and can be healed. */
 const acts = computed(
   () => control.ready === true && displayed.faults.some(({ id }) => id === fault.value?.id),
 );

@@ -3,7 +3,10 @@ import { computed } from 'vue';
 import type { NodeState } from '../../../src-main/api/index.ts';
 import { count } from '../../wording/figures.ts';
 
-/** What a leader knows of the others: how far each has come, how it is sent to, and what is under way to it. */
+/**
+ * Shows a leader's view of each follower: its replication progress, its flow control state and the messages
+ * in flight.
+ */
 const props = defineProps<{ leader: NodeState }>();
 
 const rows = computed(() =>

@@ -13,7 +13,9 @@ import FaultPicker from '../faults/FaultPicker.vue';
 import { useFaultsStore } from '../faults/faults-store.ts';
 import LinkMatrix from '../faults/LinkMatrix.vue';
 
-/** The selected directed links: what goes over them, what acts on them, and what can be done to them. */
+/**
+ * Shows the selected directed links: their traffic, their active faults, and the faults that can be injected.
+ */
 const selection = useSelectionStore();
 const displayed = useDisplayedStore();
 const cursor = useCursorStore();

@@ -5,7 +5,10 @@ import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { originWords } from '../../wording/membership.ts';
 
-/** Who takes part: voters, both halves while the configuration is joint, and learners; each leads to its node. */
+/**
+ * Lists the members: the voters (both halves of a joint configuration) and the learners. Clicking one selects
+ * that node.
+ */
 const props = defineProps<{ inForce: ConfigurationInForce }>();
 const run = useRunStore();
 const selection = useSelectionStore();
@@ -14,7 +17,7 @@ interface Row {
   name: string;
   nodes: readonly string[];
   areLearners?: true;
-  /** Why they stand apart, where the name does not say it. */
+  /** Explains why these nodes are listed separately, if the row's name does not. */
   note?: string;
 }
 const rows = computed<Row[]>(() => {

@@ -15,7 +15,7 @@ import BallotFill from './BallotFill.vue';
 import CauseAndEffects from './CauseAndEffects.vue';
 import PaperSections from './PaperSections.vue';
 
-/** One copy of a message, in words. */
+/** Shows and explains one copy of a message. */
 const props = defineProps<{ id: string }>();
 
 const run = useRunStore();
@@ -55,7 +55,7 @@ function timeFacts({
     { name: 'sent', value: formatMoment(sentNs, 6) },
     ...(arrivedNs === null ? [] : [{ name: 'arrived', value: after(arrivedNs) }]),
     ...(deliveredNs === null ? [] : [{ name: 'delivered', value: after(deliveredNs) }]),
-    // No message is empty: a recording from elsewhere does not tell its length.
+    // A size of 0 means that an external trace did not record it.
     { name: 'bytes', value: bytes === 0 ? '—' : count(bytes) },
   ];
 }

@@ -18,9 +18,9 @@ import NodeMoment from './NodeMoment.vue';
 import NodesAtCursor from './NodesAtCursor.vue';
 import OperationInspector from './OperationInspector.vue';
 
-/** The selected thing explained, and below it what every node is at the cursor. */
+/** Shows the inspector for the current selection, and below it the state of every node at the cursor. */
 defineProps<{
-  /** What to do to see something here. */
+  /** The hint to show when nothing is selected. */
   hint: string;
 }>();
 const selection = useSelectionStore();

@@ -14,7 +14,7 @@ import { useSidesStore } from '../faults/sides-store.ts';
 import FollowerTable from './FollowerTable.vue';
 import MemberList from './MemberList.vue';
 
-/** One node at the cursor: its process, its term and log, and a leader's view of the others. */
+/** Shows one node at the cursor: its process, term and log and, for a leader, its view of the followers. */
 const props = defineProps<{ node: string }>();
 const displayed = useDisplayedStore();
 const run = useRunStore();
@@ -23,10 +23,10 @@ const state = computed(() => displayed.nodes.find((candidate) => candidate.id ==
 
 const cutOff = computed(() => sides.cutOff.has(props.node));
 const waiting = computed(() => state.value && waitingWords(state.value, run.words));
-/** Its process ended by itself; what it said last is the reason. */
+/** True if the process exited unexpectedly. Its last error message gives the reason. */
 const failed = computed(() => state.value?.status === 'failed');
 
-/** What operators do to a node, beside the faults. */
+/** The operator commands for a node, other than faults. */
 const CLUSTER = [
   ['cluster.transfer', 'Make leader'],
   ['cluster.snapshot', 'Snapshot'],
@@ -36,7 +36,10 @@ const CLUSTER = [
   ['cluster.replace', 'Replace the disk'],
 ] as const;
 
-/** Where nobody leads nobody can be made to. The remedy of a failed node stands above its reason instead. */
+/**
+ * Basic Paxos has no leadership transfer. For a failed node, the button that replaces its disk appears above
+ * the error instead.
+ */
 const commands = computed(() =>
   CLUSTER.filter(
     ([command]) =>

@@ -10,7 +10,7 @@ import { count } from '../../wording/figures.ts';
 import { appliedText, indexText, processWords } from '../../wording/node-facts.ts';
 import { formatDuration } from '../../wording/time.ts';
 
-/** What one node is at the cursor. */
+/** Shows a summary of one node's state at the cursor. */
 const props = defineProps<{ id: string }>();
 
 const run = useRunStore();

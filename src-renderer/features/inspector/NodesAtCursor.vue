@@ -12,7 +12,7 @@ import { indexText } from '../../wording/node-facts.ts';
 import { roleWord } from '../../wording/nodes.ts';
 import { formatMoment } from '../../wording/time.ts';
 
-/** What every node is at the cursor, as text shows it. */
+/** Shows the state of every node at the cursor as a table. */
 const run = useRunStore();
 const cursor = useCursorStore();
 const clusterState = useClusterState();

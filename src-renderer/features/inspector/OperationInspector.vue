@@ -9,7 +9,7 @@ import { formatDuration, formatMoment } from '../../wording/time.ts';
 import { operationWords } from '../following/followed-story.ts';
 import { useFollowingStore } from '../following/following-store.ts';
 
-/** One operation of a client, and the way into its story. */
+/** Shows one client operation, with buttons to follow it through the cluster. */
 const props = defineProps<{ id: string }>();
 
 const run = useRunStore();

@@ -2,7 +2,7 @@
 import { computed } from 'vue';
 import { useRunStore } from '../../stores/run.ts';
 
-/** Where the paper of the run's protocol, or Ongaro's dissertation, says so. */
+/** Cites sections of the protocol's paper or of Ongaro's dissertation. */
 const props = defineProps<{ sections: readonly string[]; dissertation?: readonly string[] | undefined }>();
 const run = useRunStore();
 const places = computed(() => {

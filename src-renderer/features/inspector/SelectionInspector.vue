@@ -7,7 +7,10 @@ import { inspectorOf } from './kinds.ts';
 import LinkInspector from './LinkInspector.vue';
 import NodeInspector from './NodeInspector.vue';
 
-/** Explains what is selected: a node, an event, a message, an election…; nothing selected is the cluster as a whole. */
+/**
+ * Shows the inspector for the selected node, link, event or other item. If nothing is selected, shows the
+ * whole cluster.
+ */
 const selection = useSelectionStore();
 const component = computed(() => (selection.item ? inspectorOf(selection.item.kind) : undefined));
 </script>

@@ -2,7 +2,7 @@ import { messageForm, type TraceEvent } from '../../../src-main/api/index.ts';
 import { MARK_COLOURS } from '../../drawing/message-colours.ts';
 import type { ColourName } from '../../drawing/tokens.ts';
 
-/** Which token an event's dot has: what it is about. */
+/** Returns the colour token for an event's dot, based on the kind of event. */
 export function eventColour(event: TraceEvent): ColourName {
   switch (event.kind) {
     case 'role':
@@ -52,7 +52,7 @@ export function eventColour(event: TraceEvent): ColourName {
   }
 }
 
-/** The colour of a type of message, the same wherever it is drawn. */
+/** Returns the colour of a message type, which is the same in every view. */
 export function messageColour(type: string): ColourName {
   const mark = messageForm(type)?.mark;
   return mark === undefined ? 'follower' : MARK_COLOURS[mark];

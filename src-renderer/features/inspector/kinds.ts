@@ -17,7 +17,10 @@ const FILES: Partial<Record<SelectionKind, string>> = {
 
 const loaded = new Map<SelectionKind, Component>();
 
-/** The inspector of a kind of thing, taking its `id`; undefined where this build has none. */
+/**
+ * Returns the inspector component for a kind of selection, or undefined if there is none. The component takes
+ * an `id` prop.
+ */
 export function inspectorOf(kind: SelectionKind): Component | undefined {
   const known = loaded.get(kind);
   if (known) return known;
