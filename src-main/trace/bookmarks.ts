@@ -17,7 +17,7 @@ export function changeBookmarks(database: SqliteDatabase, change: BookmarkChange
     const { id, atNs, event, title, note, fromNs, toNs, createdAt } = change.bookmark;
     const count = database.prepare('SELECT count(*) FROM bookmark').pluck().get() as number;
     if (count >= BOOKMARKS_MAX)
-      throw new Error(`A trace holds at most ${BOOKMARKS_MAX} bookmarks. Remove one first.`);
+      throw new Error(`A trace can have at most ${BOOKMARKS_MAX} bookmarks. Remove one first.`);
     database
       .prepare(
         `INSERT INTO bookmark (id, at_ns, event, title, note, from_ns, to_ns, created_at)

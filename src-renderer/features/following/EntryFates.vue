@@ -33,7 +33,7 @@ function goTo({ node, event }: NodeFate): void {
 </script>
 
 <template>
-  <ul class="mb-2 grid gap-2" aria-label="What became of it" data-testid="fates">
+  <ul class="mb-2 grid gap-2" aria-label="Outcome" data-testid="fates">
     <li v-for="fate in fates" :key="`${fate.index}@${fate.term}`">
       <p :class="TONES[fate.tone]">
         <span v-if="fates.length > 1" class="font-semibold"
@@ -41,8 +41,8 @@ function goTo({ node, event }: NodeFate): void {
         >
         {{ fate.sentence }}
       </p>
-      <ul class="mt-1 flex flex-wrap items-center gap-1" aria-label="Who has it">
-        <li class="text-t2" aria-hidden="true">Who has it:</li>
+      <ul class="mt-1 flex flex-wrap items-center gap-1" aria-label="Nodes that have it">
+        <li class="text-t2" aria-hidden="true">Stored on:</li>
         <li v-for="one in fate.nodes" :key="one.node">
           <button
             type="button"

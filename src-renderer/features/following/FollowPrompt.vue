@@ -47,12 +47,13 @@ async function go(): Promise<void> {
     const target = parseEntry(text.value, run.words);
     if (target === null) {
       const { term, entry: place } = run.words;
-      error.value = `${place === 'entry' ? 'An entry' : `A ${place}`} is named by its index, or by index and ${term}: ${example.value}.`;
+      error.value = `Enter the ${place}’s index, optionally with its ${term}: ${example.value}.`;
       return;
     }
     await show(() => following.follow(target));
   } else if (text.value.trim() === '') {
-    error.value = 'An operation is named by client and number: c1/7. The Timeline’s table lists them.';
+    error.value =
+      'Enter an operation id, such as c1/7 (client and number). The table in the Timeline lists them.';
   } else {
     const id = text.value.trim();
     await show(() => following.follow({ kind: 'operation', id }));

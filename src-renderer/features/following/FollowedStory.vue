@@ -33,7 +33,7 @@ const rows = computed(() => {
   }));
 });
 function sinceWords(ns: number): string {
-  return ns === 0 ? 'at once' : `+ ${formatDuration(ns)}`;
+  return ns === 0 ? 'same time' : `+ ${formatDuration(ns)}`;
 }
 const whole = computed(() => {
   // Compaction happens much later, so it does not count towards the total time.
@@ -66,12 +66,12 @@ watch(
       <div class="mb-1 flex items-start gap-2" data-testid="followed">
         <h3 class="min-w-0 flex-1 text-title font-semibold wrap-anywhere">{{ followed.title }}</h3>
         <button type="button" class="button shrink-0" @click="runCommand('follow.pin')">
-          Let go <kbd v-if="pinKey" class="key" aria-hidden="true">{{ keyLabel(pinKey) }}</kbd>
+          Stop following <kbd v-if="pinKey" class="key" aria-hidden="true">{{ keyLabel(pinKey) }}</kbd>
         </button>
       </div>
       <p class="mb-1.5 flex flex-wrap gap-x-3 text-t2">
         <span v-if="followed.note" class="mono wrap-anywhere">{{ followed.note }}</span>
-        <span v-if="whole">{{ whole }} from first to last</span>
+        <span v-if="whole">{{ whole }} in total</span>
       </p>
       <p v-if="followed.outcome" class="mb-1.5 font-semibold" data-testid="outcome">
         {{ followed.outcome.sentence }}
@@ -84,14 +84,14 @@ watch(
           class="button"
           @click="following.follow({ kind: 'operation', id: followed.operation })"
         >
-          What its client saw
+          Follow the client operation
         </button>
         <button
           v-for="other in followed.others"
           :key="other.term"
           type="button"
           class="button"
-          title="Another one that stood in the same place on some node"
+          title="Another entry that a node held at the same position"
           @click="following.follow({ kind: 'entry', ...other })"
         >
           {{ capital(run.words.entry) }} {{ count(other.index) }} of {{ run.words.named(other.term) }}
@@ -100,7 +100,7 @@ watch(
       <ul
         v-if="followed.missing.length > 0"
         class="mb-1.5 list-disc pl-4 text-t2 marker:text-fault"
-        aria-label="What never happened"
+        aria-label="Steps that never happened"
       >
         <li v-for="text in missingLines(followed.missing)" :key="text">{{ text }}</li>
       </ul>
@@ -137,6 +137,6 @@ watch(
         <button type="button" class="button" @click="runCommand('follow.next')">Next step</button>
       </div>
     </template>
-    <p v-else-if="!following.error" class="text-t3">Asking the trace…</p>
+    <p v-else-if="!following.error" class="text-t3">Loading…</p>
   </InspectorSection>
 </template>

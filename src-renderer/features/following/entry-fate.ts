@@ -59,7 +59,7 @@ export function entryFate(story: EntryStory, words: ProtocolWords): EntryFate {
     return {
       ...common,
       tone: 'ok',
-      sentence: `${committedSentence(committed, moments, words)}${isRepeated ? ' It changed nothing: the same operation had been applied before.' : ''}`,
+      sentence: `${committedSentence(committed, moments, words)}${isRepeated ? ' It had no effect, because the same operation had already been applied.' : ''}`,
     };
   const holders = nodes.filter(({ holding }) => holding === 'has').length;
   const gone = moments.findLast(({ stage }) => stage === 'truncated' || stage === 'lost');
@@ -67,7 +67,11 @@ export function entryFate(story: EntryStory, words: ProtocolWords): EntryFate {
     const has = `${counted(holders, 'node')} ${holders === 1 ? 'has' : 'have'} it`;
     return { ...common, tone: 'plain', sentence: `Not ${words.committed}: ${has}.` };
   }
-  return { ...common, tone: 'fault', sentence: `Never ${words.committed}, and nobody has it. ${gone.text}.` };
+  return {
+    ...common,
+    tone: 'fault',
+    sentence: `Never ${words.committed}, and no node has it. ${gone.text}.`,
+  };
 }
 
 /** Describes when an entry was committed: `Committed at 2.204 s, 14.3 ms after n1 wrote it.` */
@@ -109,24 +113,25 @@ export function operationFate(
         : ` It was ${committed} more than once, as ${places} ${effective.map(({ index }) => count(index)).join(' and ')}.`;
     const after =
       outcome === 'ok' && completedNs !== null
-        ? `It took effect, and its client was told after ${formatDuration(completedNs - invokedNs)}.`
+        ? `It took effect, and the client got the reply after ${formatDuration(completedNs - invokedNs)}.`
         : KNOWN[outcome].sentence;
     return { tone: KNOWN[outcome].tone, sentence: `${after}${twice}` };
   }
   if (outcome === 'ok')
     return {
       tone: 'fault',
-      sentence: `Its client was told that it took effect, and it is not ${committed}.`,
+      sentence: `The client was told that it succeeded, but it is not ${committed}.`,
     };
   const isOpen = entries.length > 0 && fates.some(({ tone }) => tone === 'plain');
-  if (isOpen) return { tone: 'plain', sentence: 'It may still take effect: a node has it.' };
-  return { tone: 'fault', sentence: 'It took no effect.' };
+  if (isOpen)
+    return { tone: 'plain', sentence: 'It may still take effect, because at least one node has it.' };
+  return { tone: 'fault', sentence: 'It did not take effect.' };
 }
 
 /** Describes a committed write for each outcome that its client can see. */
 const KNOWN = {
-  ok: { tone: 'ok', sentence: 'It took effect, and its client knows.' },
-  fail: { tone: 'plain', sentence: 'It was decided and changed nothing; its client knows why.' },
-  unknown: { tone: 'fault', sentence: 'It took effect, but its client was never told.' },
-  open: { tone: 'ok', sentence: 'It took effect; its client still waits.' },
+  ok: { tone: 'ok', sentence: 'It took effect, and the client got the reply.' },
+  fail: { tone: 'plain', sentence: 'It was decided but changed nothing, and the client was told why.' },
+  unknown: { tone: 'fault', sentence: 'It took effect, but the client never got a reply.' },
+  open: { tone: 'ok', sentence: 'It took effect, and the client is still waiting for the reply.' },
 } as const satisfies Record<string, { tone: MomentTone; sentence: string }>;

@@ -66,10 +66,10 @@ export interface Followed {
 
 const LABELS: Record<StoryStage, string> = {
   created: 'created',
-  adopted: 'proposed again',
+  adopted: 're-proposed',
   appended: 'appended',
-  taught: 'taught as chosen',
-  found: 'on its disk',
+  taught: 'learned from a peer',
+  found: 'found on disk',
   durable: 'durable',
   acknowledged: 'acknowledged',
   committed: 'committed',
@@ -79,16 +79,16 @@ const LABELS: Record<StoryStage, string> = {
   compacted: 'compacted',
   lost: 'lost',
   invoked: 'called',
-  requested: 'asked',
+  requested: 'received',
   read: 'read',
-  answered: 'answered',
+  answered: 'replied',
   completed: 'completed',
 };
 
 /** The labels for stages that repeat in each ballot that proposes the value. */
 const IN_BALLOT: Partial<Record<StoryStage, string>> = {
   created: 'proposed',
-  adopted: 'proposed again',
+  adopted: 're-proposed',
   appended: 'accepted',
 };
 
@@ -256,9 +256,9 @@ function chainLabel({ event }: EventDetail, words: ProtocolWords): string {
     case 'send':
       return `sends ${event.type} to ${event.to}`;
     case 'deliver':
-      return `takes in ${event.type}`;
+      return `receives ${event.type}`;
     case 'drop':
-      return 'drops it';
+      return 'drops the message';
     case 'role':
       return words.roles[event.to];
     case 'term':

@@ -37,7 +37,7 @@ export function followingCommands(): CommandDefinition[] {
   return [
     {
       id: 'follow.pin',
-      title: 'Pin cause and effects of what is selected, or let go of what is followed',
+      title: 'Pin or unpin the causes and effects of the selection',
       group: 'Follow',
       keys: ['C'],
       when: () => {
@@ -72,7 +72,7 @@ export function followingCommands(): CommandDefinition[] {
     },
     {
       id: 'follow.next',
-      title: 'Next step of what is followed',
+      title: 'Next step of the followed item',
       group: 'Follow',
       keys: ['J'],
       when: somethingFollowed,
@@ -80,7 +80,7 @@ export function followingCommands(): CommandDefinition[] {
     },
     {
       id: 'follow.previous',
-      title: 'Previous step of what is followed',
+      title: 'Previous step of the followed item',
       group: 'Follow',
       keys: ['Shift+J'],
       when: somethingFollowed,
@@ -88,7 +88,7 @@ export function followingCommands(): CommandDefinition[] {
     },
     {
       id: 'follow.effect',
-      title: 'To the first effect of what is selected',
+      title: 'Go to the first effect of the selection',
       group: 'Follow',
       keys: ['Q'],
       when: eventSelected,
@@ -96,7 +96,7 @@ export function followingCommands(): CommandDefinition[] {
     },
     {
       id: 'follow.cause',
-      title: 'To the cause of what is selected',
+      title: 'Go to the cause of the selection',
       group: 'Follow',
       keys: ['Shift+Q'],
       when: eventSelected,

@@ -145,7 +145,7 @@ export const useFollowingStore = defineStore('following', () => {
     const next = direction === 'next' ? at + 1 : stands ? at - 1 : at;
     const moment = moments[next];
     if (moment) goTo(moment);
-    else announcer.announce(`There is no ${direction} step of what is followed.`);
+    else announcer.announce(`There is no ${direction} step.`);
   }
 
   function goTo(moment: FollowedMoment): void {
@@ -166,9 +166,7 @@ export const useFollowingStore = defineStore('following', () => {
       const { causes, effects } = await run.query('chain', { id: item.id, limit: CHAIN_MAX });
       const detail = towards === 'cause' ? causes.at(-2) : firstEffect(effects, item.id);
       if (!detail) {
-        announcer.announce(
-          towards === 'cause' ? 'Nothing recorded led to it.' : 'Nothing recorded came of it.',
-        );
+        announcer.announce(towards === 'cause' ? 'No cause was recorded.' : 'No effect was recorded.');
         return;
       }
       cursor.pause();
@@ -203,5 +201,5 @@ function firstEffect(effects: readonly EventDetail[], of: EventId): EventDetail 
 function nameOf(target: FollowTarget, words: ProtocolWords): string {
   if (target.kind === 'entry')
     return `${capital(words.entry)} ${target.index}${target.term === null ? '' : ` of ${words.named(target.term)}`}`;
-  return target.kind === 'operation' ? `Operation ${target.id}` : `Event ${target.id}`;
+  return target.kind === 'operation' ? `Operation ${target.id}` : 'The event';
 }

@@ -37,10 +37,15 @@ const facts = computed(() => {
   const { slot, begunNs, endedNs, pauseMs, end } = row.value;
   return [
     { name: 'slot', value: String(slot) },
-    { name: 'begun', value: formatMoment(begunNs, 6) },
-    { name: 'lasted', value: endedNs === null ? 'goes on' : formatDuration(endedNs - begunNs) },
+    { name: 'started', value: formatMoment(begunNs, 6) },
+    { name: 'duration', value: endedNs === null ? 'in progress' : formatDuration(endedNs - begunNs) },
     ...(end === 'outbid'
-      ? [{ name: 'then', value: pauseMs > 0 ? `waits ${milliseconds(pauseMs)}` : 'tries again at once' }]
+      ? [
+          {
+            name: 'then',
+            value: pauseMs > 0 ? `backs off for ${milliseconds(pauseMs)}` : 'retries immediately',
+          },
+        ]
       : []),
   ];
 });
@@ -49,17 +54,17 @@ const why = computed(() => {
   if (!row.value || !value) return null;
   const reason = run.words.reason(value.reason);
   return value.isOwn
-    ? `It proposed ${value.command ?? 'a value'}, ${reason}.`
-    : `It had to propose ${value.command ?? 'a value'}, ${reason}: that one may have been chosen already.`;
+    ? `The node proposed ${value.command ?? 'a value'} (${reason}).`
+    : `The node had to propose ${value.command ?? 'a value'} (${reason}), because that value may already have been chosen.`;
 });
 const ending = computed(() => {
   if (!row.value) return '';
   const { end, reason, by } = row.value;
   const because = run.words.reason(reason);
   if (end === 'outbid')
-    return `${by === null ? 'A higher ballot' : capital(run.words.named(by))} outbid it: ${because}. Whoever promised the higher ballot accepts nothing of this one.`;
+    return `${by === null ? 'A higher ballot' : capital(run.words.named(by))} preempted it: ${because}. Acceptors that promised the higher ballot reject this one.`;
   if (end === 'chosen') return `Its value is chosen, because a quorum has it on disk: ${because}.`;
-  return end === null ? 'It goes on.' : `It ended: ${because}.`;
+  return end === null ? 'The ballot is still in progress.' : `The ballot ended: ${because}.`;
 });
 </script>
 
@@ -85,7 +90,7 @@ const ending = computed(() => {
           class="button"
           @click="selection.select('ballot', String(row.by))"
         >
-          Show {{ run.words.number(row.by) }}, which outbid it
+          Show {{ run.words.number(row.by) }}, which preempted it
         </button>
       </div>
     </template>

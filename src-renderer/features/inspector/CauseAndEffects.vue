@@ -64,7 +64,7 @@ function go(detail: EventDetail): void {
         :aria-pressed="following.target !== null"
         @click="runCommand('follow.pin')"
       >
-        {{ pinKey }} {{ following.target === null ? 'to pin' : 'to let go' }}
+        {{ pinKey }} {{ following.target === null ? 'to pin' : 'to unpin' }}
       </button>
     </template>
     <ul class="-mx-3.5">
@@ -75,6 +75,6 @@ function go(detail: EventDetail): void {
     <button v-if="hidden > 0" type="button" class="button mt-1.5" @click="all = true">
       {{ hidden }} more causes and effects
     </button>
-    <p v-if="rows.length <= 1" class="text-t3">Nothing recorded led to it or came of it.</p>
+    <p v-if="rows.length <= 1" class="text-t3">No causes or effects were recorded.</p>
   </InspectorSection>
 </template>

@@ -63,18 +63,18 @@ const quorum = computed(() => sizeOf(quorums.value.accept));
 const sentence = computed(() => {
   const { nodes, leader, voters, up, hasQuorum } = summary.value;
   if (nodes.length === 0) return '';
-  if (nodes.every((node) => node.status === 'absent')) return 'No node runs yet.';
-  if (nodes.every((node) => node.status === 'stopped')) return 'Every node was stopped in order.';
+  if (nodes.every((node) => node.status === 'absent')) return 'No node is running yet.';
+  if (nodes.every((node) => node.status === 'stopped')) return 'All nodes were shut down gracefully.';
   if (!hasQuorum && isEnding.value)
-    return 'The run has ended: the nodes that still ran were stopped in order.';
+    return 'The run has ended. The remaining nodes were shut down gracefully.';
   if (!hasQuorum) {
-    return `${counted(up, run.words.voter, run.words.voters)} of ${voters.length} running: fewer than the ${quorum.value} that make a quorum, so nothing can be ${run.words.committed}.`;
+    return `Only ${up} of ${counted(voters.length, run.words.voter, run.words.voters)} running. A quorum needs ${quorum.value}, so nothing can be ${run.words.committed}.`;
   }
   if (!run.words.isLed)
-    return `Every node proposes for its own clients. ${up} of ${voters.length} ${run.words.voters} run; ${quorum.value} that accept a value choose it.`;
+    return `Every node proposes for its own clients. ${up} of ${voters.length} ${run.words.voters} are running, and a value is chosen once it is accepted by ${quorum.value}.`;
   return leader
     ? `${leader.id} leads ${run.words.named(leader.term)}.`
-    : `No leader now; ${up} of ${voters.length} ${run.words.voters} run, and ${sizeOf(quorums.value.prepare)} ${run.words.votes} elect one.`;
+    : `There is no leader. ${up} of ${voters.length} ${run.words.voters} are running, and electing one takes ${sizeOf(quorums.value.prepare)} ${run.words.votes}.`;
 });
 const verdict = computed(() => run.summary?.verdict);
 const operations = computed(() => displayed.state?.operations ?? null);
@@ -113,8 +113,8 @@ const operations = computed(() => displayed.state?.operations ?? null);
       <ForkOrigin v-if="run.info?.forkedFrom" :from="run.info.forkedFrom" />
     </div>
     <p v-if="control.ready === true" class="mt-2 text-t2">
-      Select a node with a click or its number; then <kbd class="key">K</kbd> kills,
-      <kbd class="key">P</kbd> pauses, <kbd class="key">R</kbd> restarts it.
+      Click a node or press its number. Then press <kbd class="key">K</kbd> to kill it,
+      <kbd class="key">P</kbd> to pause it or <kbd class="key">R</kbd> to restart it.
     </p>
   </InspectorSection>
   <InspectorSection v-if="summary.inForce" title="Members">

@@ -88,19 +88,15 @@ const facts = computed(() => {
   return [
     { name: words.term, value: electionTerm(row, words) },
     {
-      name: 'before',
-      value: row.previousLeader
-        ? `${row.previousLeader} led`
-        : coverage.roles === 'full'
-          ? 'no leader'
-          : 'unknown',
+      name: 'previous leader',
+      value: row.previousLeader ? (row.previousLeader ?? '') : coverage.roles === 'full' ? 'none' : 'unknown',
     },
     { name: words.candidates, value: row.candidates.join(', ') },
     { name: `${words.votes} from`, value: votersText(row, coverage) },
     { name: words.splitVotes, value: measureText('splitVotes', coverage, row.splitVotes) },
     { name: 'elected', value: formatMoment(row.electedNs, 6) },
     {
-      name: 'clients waited',
+      name: 'client downtime',
       value: qualified(
         row.downtimeMs === null ? 'not measurable' : elapsed(row.downtimeMs * 1e6),
         certaintyOf('downtime', coverage),
@@ -130,9 +126,10 @@ const forcedTimeout = computed(() => {
     ({ event }) => event.source === leader && (event.kind === 'operator' || event.kind === 'timer-fired'),
   )?.event;
   const wasTold = spur?.kind === 'operator' && toldCommand(spur.command)?.kind === 'campaign';
-  return wasTold ? `${leader} was told to time out.` : null;
+  return wasTold ? `${leader} was asked to start an election.` : null;
 });
-const NOTICING = 'Nobody tells the others of a loss: they notice it when their election timeout runs out.';
+const NOTICING =
+  'Nodes are not notified of a lost leader: they detect it when their election timeout expires.';
 const sections = computed(() =>
   handedOver.value ? { sections: ['5.2'], dissertation: ['3.10'] } : { sections: run.words.electionSections },
 );
@@ -161,17 +158,18 @@ function lossInLogs({ previousLeader, leader, candidates }: ElectionRow): string
   const handedTo = said
     .slice(0, at === -1 ? said.length : at)
     .findLast((event) => event.kind === 'transfer' && event.to === leader);
-  if (handedTo) return `${previousLeader} handed over to ${leader} at ${when.value(handedTo.atNs)}.`;
+  if (handedTo)
+    return `${previousLeader} transferred leadership to ${leader} at ${when.value(handedTo.atNs)}.`;
   const end = said[at];
   if (end?.kind === 'process-exited')
     return `${previousLeader} ${end.via === 'derived' ? 'probably ' : ''}${end.reason} at ${when.value(end.atNs)}${end.error ? `: ${end.error}` : ''}.`;
   if (end?.kind === 'role' && end.term === before.value?.term)
     return `${previousLeader} ${end.via === 'derived' ? 'was replaced' : 'stepped down'} at ${when.value(end.atNs)}: ${end.reason}.`;
-  const first = candidates.find((id) => id !== previousLeader) ?? 'Another';
+  const first = candidates.find((id) => id !== previousLeader) ?? 'Another node';
   const heard = end
-    ? `${previousLeader} heard of that at ${when.value(end.atNs)}`
-    : 'No log says what became of it';
-  return `${first} had heard nothing of ${previousLeader} for an election timeout, and stood for election. ${heard}.`;
+    ? `${previousLeader} learned of this at ${when.value(end.atNs)}`
+    : `The logs do not show what happened to ${previousLeader}`;
+  return `${first} did not hear from ${previousLeader} within its election timeout, and started an election. ${heard}.`;
 }
 
 const FAULTS: Readonly<Record<string, string>> = { kill: 'was killed', pause: 'was paused' };
@@ -202,13 +200,13 @@ function lossOf(row: ElectionRow): string {
   const { previousLeader, leader, lostNs, firstCandidacyNs } = row;
   const { toCommit, stood } = run.words;
   if (handedOver.value)
-    return `${previousLeader ?? 'The leader'} handed over: it told ${leader} to stand for election at once.`;
+    return `${previousLeader ?? 'The leader'} transferred leadership by telling ${leader} to start an election immediately.`;
   if (!previousLeader)
     return run.coverage.roles === 'full' ? 'There was no leader yet.' : 'No earlier leader is recorded.';
   if (!hasFaults.value) return lossInLogs(row);
   if (lostNs !== null && firstCandidacyNs >= lostNs)
     return `${previousLeader} ${deedTo(previousLeader) ?? `could no longer ${toCommit}`} at ${formatMoment(lostNs, 4)}; the first node ${stood} ${electionParts(row).detection} ms later (detection). ${forcedTimeout.value ?? NOTICING}`;
-  return `${previousLeader} could still ${toCommit} until ${row.candidates.join(' and ')} ${stood} and took its quorum away. ${forcedTimeout.value ?? ''}`.trimEnd();
+  return `${previousLeader} could still ${toCommit} until ${row.candidates.join(' and ')} ${stood}, which cost it its quorum. ${forcedTimeout.value ?? ''}`.trimEnd();
 }
 
 const story = computed(() => {
@@ -218,7 +216,7 @@ const story = computed(() => {
   const split =
     row.splitVotes === 0
       ? ''
-      : ` ${row.splitVotes === 1 ? `One ${words.term}` : `${row.splitVotes} ${words.terms}`} ended ${words.tie}, and randomised timers broke the tie.`;
+      : ` ${row.splitVotes === 1 ? `One ${words.term}` : `${row.splitVotes} ${words.terms}`} ended ${words.tie}, and random election timeouts broke the tie.`;
   const votes =
     certaintyOf('voters', run.coverage) === 'exact' ? ` with ${row.voters.length} ${words.votes}` : '';
   return `${lossOf(row)}${split} ${row.leader} won ${electionTermName(row, words)}${votes}.`;

@@ -6,7 +6,7 @@ import InspectorSection from '../../components/InspectorSection.vue';
 import { useAsked } from '../../stores/asked.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { eventFacts, messageOf } from '../../wording/events.ts';
+import { eventFacts, messageOf, technicalEventFacts } from '../../wording/events.ts';
 import { formatMoment } from '../../wording/time.ts';
 import { ballotOfEvent } from './ballot-of.ts';
 import BallotFill from './BallotFill.vue';
@@ -44,6 +44,11 @@ const facts = computed(() => {
     ...eventFacts(event, run.words),
   ];
 });
+const technicalFacts = computed(() =>
+  detail.value
+    ? [{ name: 'event id', value: detail.value.id }, ...technicalEventFacts(detail.value.event, run.words)]
+    : [],
+);
 </script>
 
 <template>
@@ -52,9 +57,13 @@ const facts = computed(() => {
     <template v-else-if="detail">
       <h3 class="mb-1.5 text-title font-semibold wrap-anywhere">{{ detail.text }}</h3>
       <FactList :facts="facts" />
+      <details class="mt-2">
+        <summary class="cursor-pointer text-t2">Technical details</summary>
+        <FactList :facts="technicalFacts" />
+      </details>
       <p v-if="wasPutOff" class="mt-1.5 text-t2">
-        Its time has changed since it was armed. Each message of a leader starts this timer anew, and the
-        trace has no event for that.
+        The deadline has moved since the timer was set. Every message from the leader resets this timer, and
+        the trace does not record those resets.
       </p>
       <button v-if="message" type="button" class="button mt-2" @click="selection.select('message', message)">
         Show the message

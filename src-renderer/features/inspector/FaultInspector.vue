@@ -44,10 +44,10 @@ const facts = computed(() => {
   const row = fault.value;
   if (!row) return [];
   return [
-    { name: 'acts on', value: targetWords(row.targets) },
+    { name: 'targets', value: targetWords(row.targets) },
     { name: 'from', value: formatMoment(row.fromNs, 6) },
-    { name: 'until', value: row.toNs === null ? 'has not ended' : formatMoment(row.toNs, 6) },
-    ...(row.toNs === null ? [] : [{ name: 'lasted', value: formatDuration(row.toNs - row.fromNs) }]),
+    { name: 'until', value: row.toNs === null ? 'still active' : formatMoment(row.toNs, 6) },
+    ...(row.toNs === null ? [] : [{ name: 'duration', value: formatDuration(row.toNs - row.fromNs) }]),
     ...parameterFacts(row.parameters),
   ];
 });
@@ -73,7 +73,7 @@ function show(): void {
           class="button button-fault"
           @click="faults.end(fault.id).catch(() => undefined)"
         >
-          End it
+          Heal
         </button>
         <button type="button" class="button" @click="show">Show in the Timeline</button>
         <AboutFault v-if="faultEntry(fault.type)" :type="fault.type" class="px-1" />

@@ -21,9 +21,9 @@ const rows = computed(() =>
 );
 const TONES = { probe: 'text-fault', replicate: '', snapshot: 'text-learner' } as const;
 const WHY = {
-  probe: 'One message at a time, until the end of the common log is found.',
-  replicate: 'Many messages ahead of the answers.',
-  snapshot: 'The entries that it lacks are compacted: it is sent a snapshot.',
+  probe: 'The leader sends one message at a time until it finds where the logs match.',
+  replicate: 'The leader sends entries without waiting for replies.',
+  snapshot: 'The missing entries have been compacted, so the leader is sending a snapshot.',
 } as const;
 </script>
 
@@ -35,7 +35,7 @@ const WHY = {
         <th scope="col">state</th>
         <th scope="col" class="text-right">match</th>
         <th scope="col" class="text-right">next</th>
-        <th scope="col" class="text-right" title="Messages with entries that have no answer yet">
+        <th scope="col" class="text-right" title="Messages with entries that have not been acknowledged yet">
           in flight
         </th>
         <th scope="col" class="text-right">behind</th>
@@ -44,13 +44,13 @@ const WHY = {
     <tbody>
       <tr v-for="row in rows" :key="row.id" :data-follower="row.id" :data-state="row.state">
         <th scope="row" class="border-t border-line !pl-0 font-normal whitespace-nowrap text-t1">
-          {{ row.id }}<span v-if="row.learner" class="text-learner" title="learner, without a vote"> L</span>
+          {{ row.id }}<span v-if="row.learner" class="text-learner" title="learner (does not vote)"> L</span>
         </th>
         <td :class="TONES[row.state]" :title="WHY[row.state]">{{ row.state }}</td>
         <td class="mono text-right">{{ count(row.match) }}</td>
         <td class="mono text-right">{{ row.state === 'snapshot' ? '–' : count(row.next) }}</td>
         <td class="mono text-right">
-          {{ row.sending ? `of ${count(row.sending.index)}` : row.state === 'probe' ? '–' : row.inFlight }}
+          {{ row.sending ? `up to ${count(row.sending.index)}` : row.state === 'probe' ? '–' : row.inFlight }}
         </td>
         <td class="mono text-right" :class="row.behind > 0 && 'text-fault'">{{ count(row.behind) }}</td>
       </tr>

@@ -59,10 +59,10 @@ const bothWays = computed(() => back.value.every((link) => links.value.includes(
         :disabled="bothWays"
         @click="selection.selectLinks([...links, ...back])"
       >
-        Both ways
+        Both directions
       </button>
       <button v-if="links.length === 1" type="button" class="button" @click="selection.selectLinks(back)">
-        The other way
+        Reverse
       </button>
     </div>
     <details class="mt-2">
@@ -75,7 +75,7 @@ const bothWays = computed(() => back.value.every((link) => links.value.includes(
       />
     </details>
   </InspectorSection>
-  <InspectorSection v-if="acting.length > 0" title="Acting here">
+  <InspectorSection v-if="acting.length > 0" title="Active faults">
     <FaultList :faults="acting" />
   </InspectorSection>
   <InspectorSection v-if="run.live" title="Faults">

@@ -30,7 +30,7 @@ const rows = computed<Row[]>(() => {
       ]
     : [{ name: run.words.voters, nodes: voters }];
   if (learners.length > 0) list.push({ name: 'learners', nodes: learners, areLearners: true });
-  if (learnersNext.length > 0) list.push({ name: 'learners next', nodes: learnersNext, areLearners: true });
+  if (learnersNext.length > 0) list.push({ name: 'future learners', nodes: learnersNext, areLearners: true });
   return list;
 });
 const joint = computed(() => props.inForce.configuration.outgoing.length > 0);
@@ -58,8 +58,8 @@ const joint = computed(() => props.inForce.configuration.outgoing.length > 0);
     <dd :class="inForce.committed === false ? 'text-fault' : ''">{{ originWords(inForce, run.words) }}</dd>
   </dl>
   <p v-if="joint" class="mt-1.5 text-t2">
-    Joint: whatever is decided needs a majority of the old voters and one of the new{{
-      inForce.configuration.autoLeave ? '; the leader leaves it once it is committed' : ''
+    This is a joint configuration: every decision needs a majority of both the old and the new voters{{
+      inForce.configuration.autoLeave ? '. The leader leaves it once it is committed' : ''
     }}.
   </p>
 </template>

@@ -68,7 +68,9 @@ function timeFacts({
       <div class="mb-1.5 flex flex-wrap items-center gap-2">
         <h3 class="text-title font-semibold">{{ message.type }}</h3>
         <span class="mono">{{ message.from }} → {{ message.to }}</span>
-        <span class="badge uppercase" :class="tone">{{ message.fate }}</span>
+        <span class="badge uppercase" :class="tone">{{
+          message.fate === 'under-way' ? 'in flight' : message.fate
+        }}</span>
       </div>
       <FactList :facts="[{ name: run.words.term, value: run.words.number(message.term) }, ...facts]" />
     </template>
@@ -79,7 +81,7 @@ function timeFacts({
   </InspectorSection>
   <BallotFill v-if="ballot" :ballot="ballot" />
   <InspectorSection v-if="entries.length > 0" :title="capital(run.words.entries)">
-    <ul class="flex flex-wrap gap-1.5" :aria-label="`${capital(run.words.entries)} that it carries`">
+    <ul class="flex flex-wrap gap-1.5" :aria-label="`${capital(run.words.entries)} in this message`">
       <li v-for="entry in entries.slice(0, ENTRIES_SHOWN)" :key="entry.index">
         <button
           type="button"
@@ -93,7 +95,7 @@ function timeFacts({
       </li>
     </ul>
     <p v-if="entries.length > ENTRIES_SHOWN" class="mt-1 text-t3">
-      and {{ count(entries.length - ENTRIES_SHOWN) }} more; I follows any of them
+      and {{ count(entries.length - ENTRIES_SHOWN) }} more; press I to follow any of them
     </p>
   </InspectorSection>
   <CauseAndEffects v-if="chain" :causes="chain.causes" :effects="chain.effects" :current-id="id" />

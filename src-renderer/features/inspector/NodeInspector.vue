@@ -76,7 +76,7 @@ const standing = computed(() => (state.value ? standingWord(state.value, configu
       <CommandButton v-else-if="run.words.isLed" command="cluster.campaign" hide-key>Time out</CommandButton>
     </div>
     <p v-if="cutOff" class="mb-2.5 text-leader" data-testid="cut-off">
-      It {{ CANNOT_COMMIT }}: too few {{ run.words.voters }} hear it and answer.
+      This leader {{ CANNOT_COMMIT }}, because it cannot reach a quorum of {{ run.words.voters }}.
       <template v-if="waiting">{{ waiting }}.</template>
     </p>
     <p v-if="failed && state.error" class="mb-2 border-l-2 border-fault pl-2.5 text-fault">
@@ -84,9 +84,8 @@ const standing = computed(() => (state.value ? standingWord(state.value, configu
     </p>
     <div v-if="state.incoming" class="mb-2.5" data-testid="incoming-snapshot">
       <p class="text-learner">
-        Receives the snapshot of {{ run.words.entry }} {{ state.incoming.index }} from
-        {{ state.incoming.from }}:
-        {{ percent(state.incoming.bytes, state.incoming.total) }}
+        Receiving the snapshot at {{ run.words.entry }} {{ state.incoming.index }} from
+        {{ state.incoming.from }}: {{ percent(state.incoming.bytes, state.incoming.total) }}
       </p>
       <span class="mt-1 block h-1 overflow-hidden rounded-sm bg-s3" aria-hidden="true">
         <span
@@ -96,10 +95,10 @@ const standing = computed(() => (state.value ? standingWord(state.value, configu
       </span>
     </div>
     <p v-if="state.transfer" class="mb-2 text-leader">
-      Hands over to {{ state.transfer.to }}:
-      {{ state.transfer.asked ? 'it was told to time out' : 'waits until it has the whole log' }}
+      Transferring leadership to {{ state.transfer.to }}:
+      {{ state.transfer.asked ? 'it has been told to start an election' : 'waiting for it to catch up' }}
     </p>
-    <p v-if="failed" class="mb-1 text-t2">When it last ran:</p>
+    <p v-if="failed" class="mb-1 text-t2">Last known state:</p>
     <dl class="grid grid-cols-[auto_1fr] gap-x-3 gap-y-0.5">
       <template v-for="[name, value] in fields" :key="name">
         <dt class="text-t2">{{ name }}</dt>
@@ -108,12 +107,12 @@ const standing = computed(() => (state.value ? standingWord(state.value, configu
     </dl>
   </InspectorSection>
   <InspectorSection v-else>
-    <p class="text-t2">{{ node }} did not exist at this moment.</p>
+    <p class="text-t2">{{ node }} did not exist at this time.</p>
   </InspectorSection>
-  <InspectorSection v-if="acting.length > 0" title="Acting here">
+  <InspectorSection v-if="acting.length > 0" title="Active faults">
     <FaultList :faults="acting" />
   </InspectorSection>
-  <InspectorSection v-if="state && run.live" title="Operate">
+  <InspectorSection v-if="state && run.live" title="Manage">
     <div class="flex flex-wrap gap-1">
       <CommandButton
         v-for="[command, word] in commands"
@@ -130,12 +129,12 @@ const standing = computed(() => (state.value ? standingWord(state.value, configu
   </InspectorSection>
   <InspectorSection
     v-if="state && state.role === 'leader' && Object.keys(state.progress).length > 0"
-    :title="`Followers as ${state.id} sees them`"
+    :title="`Followers, as seen by ${state.id}`"
   >
     <FollowerTable :leader="state" />
   </InspectorSection>
-  <InspectorSection v-if="state?.configuration" :title="`Members as ${state.id} knows them`">
+  <InspectorSection v-if="state?.configuration" :title="`Members, as seen by ${state.id}`">
     <MemberList v-if="state.configuration.configuration.voters.length > 0" :in-force="state.configuration" />
-    <p v-else class="text-t2">It waits to be told by the log who takes part.</p>
+    <p v-else class="text-t2">This node has not received a configuration yet.</p>
   </InspectorSection>
 </template>

@@ -44,7 +44,7 @@ const facts = computed(() => {
     .slice(-4)
     .map(({ first, last, term }) => `${count(first)}–${count(last)} @ ${words.number(term)}`);
   return [
-    { name: 'so for', value: formatDuration(since) },
+    { name: 'in this state for', value: formatDuration(since) },
     { name: 'process', value: processWords({ ...node.value, port: null }) },
     { name: words.vote, value: votedFor ?? 'none' },
     ...(votes.length > 0 ? [{ name: `${words.votes} from`, value: votes.join(', ') }] : []),
@@ -57,8 +57,8 @@ const facts = computed(() => {
             value: runs.length > 0 ? `${log.length > 4 ? '… ' : ''}${runs.join(', ')}` : 'empty',
           },
         ]),
-    ...(compacted > 0 ? [{ name: 'log begins at', value: count(compacted + 1) }] : []),
-    ...(snapshot ? [{ name: 'snapshot', value: `of ${words.entry} ${count(snapshot.index)}` }] : []),
+    ...(compacted > 0 ? [{ name: 'log starts at', value: count(compacted + 1) }] : []),
+    ...(snapshot ? [{ name: 'snapshot', value: `at ${words.entry} ${count(snapshot.index)}` }] : []),
     ...(configuration ? [{ name: 'members', value: describeMembers(configuration.configuration) }] : []),
     ...(lease ? [{ name: 'lease', value: 'held' }] : []),
     {
