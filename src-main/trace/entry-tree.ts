@@ -1,12 +1,13 @@
 /**
- * The entries of a run, compacted or not, as its trace tells of them: every entry that a leader created, and those that a forked run
- * began with, put into a tree by the chain hash. A log is the branch that ends in its last entry.
+ * Reconstructs all log entries of a run from its trace, including compacted ones. Entries that a leader
+ * created or a fork inherited are linked into a tree by their chain hashes. A node's log is the branch that
+ * ends in its last entry.
  */
 import { chainHash, EMPTY_LOG_HASH } from '../consensus/chain-hash.ts';
 import type { ChainHash, Entry, LogIndex, Term } from '../consensus/replica.ts';
 
 export interface KnownEntry extends Entry {
-  /** Chain hash of the log up to here. */
+  /** The chain hash of the log up to this entry. */
   readonly hash: ChainHash;
 }
 
@@ -14,35 +15,41 @@ export interface Created extends KnownEntry {
   readonly before: Created | undefined;
 }
 
-/** Entries that a leader created at once, or that a forked run began with. */
+/** A batch of entries that a leader created together, or that a forked run inherited. */
 export interface Creation {
   readonly first: LogIndex;
   readonly term: Term;
-  /** At the last of them. */
+  /** The chain hash at the last entry of the batch. */
   readonly hash: ChainHash;
   readonly entries: readonly { readonly id?: string; readonly data: string }[];
 }
 
-/** Nearly always a single trunk; two leaders that append at the same place make it fork. */
+/**
+ * A tree of log entries. It is usually a single chain, and branches only where two leaders append at the same
+ * index.
+ */
 export class EntryTree {
-  /** All entries of an index, at its place. */
+  /** The entries at each log index. */
   readonly #byIndex: (Created[] | undefined)[] = [];
 
   find(index: LogIndex, hash: ChainHash): Created | undefined {
     return this.#byIndex[index]?.find((entry) => entry.hash === hash);
   }
 
-  /** Every entry. */
+  /** Yields every entry in index order. */
   *all(): Iterable<Created> {
     for (const entries of this.#byIndex) yield* entries ?? [];
   }
 
-  /** All entries of that index and term: of a sound run there is one at most (§5.3). */
+  /** Returns the entries with this index and term. A correct run has at most one (Raft paper §5.3). */
   ofTerm(index: LogIndex, term: Term): readonly Created[] {
     return this.#byIndex[index]?.filter((entry) => entry.term === term) ?? [];
   }
 
-  /** @returns false for what follows nothing known, because that was never recorded, or was redacted: it is left out */
+  /**
+   * Adds a batch of entries. Returns false, and adds nothing, if it does not follow a known entry because
+   * earlier entries were not recorded or were redacted.
+   */
   add({ first, term, hash, entries }: Creation): boolean {
     const trunks = first === 1 ? [undefined] : (this.#byIndex[first - 1] ?? []);
     for (const trunk of trunks) {
@@ -70,7 +77,7 @@ function growOn(
   return grown;
 }
 
-/** The entries with their hashes, behind a log that has the hash `before`. */
+/** Yields the entries with their chain hashes, continuing a log whose hash is `before`. */
 export function* grow(
   before: ChainHash,
   first: LogIndex,
@@ -84,7 +91,7 @@ export function* grow(
   }
 }
 
-/** The entries that were created at once, as their creation tells of them. */
+/** Converts a recorded batch to full log entries. */
 export function* entriesOf(first: LogIndex, term: Term, entries: Creation['entries']): Generator<Entry> {
   for (const [at, { id, data }] of entries.entries()) {
     const kind = id !== undefined ? 'command' : data === '' ? 'no-op' : 'configuration';
@@ -92,7 +99,7 @@ export function* entriesOf(first: LogIndex, term: Term, entries: Creation['entri
   }
 }
 
-/** The whole log that ends there: entry i at place i − 1. */
+/** Returns the whole log that ends in `tip`. Entry i is at position i − 1. */
 export function branchTo(tip: Created): readonly KnownEntry[] {
   const branch: KnownEntry[] = [];
   for (let entry: Created | undefined = tip; entry !== undefined; entry = entry.before)

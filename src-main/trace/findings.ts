@@ -1,8 +1,11 @@
-/** Writes what checks found into an open trace. Who calls it has the right to write the file: its recorder, or a writer once there is none. */
+/**
+ * Writes findings to an open trace. The caller must own the file: it is either the recorder or, once
+ * recording has ended, a writer process.
+ */
 import type { NewFinding } from './model/rows.ts';
 import type { SqliteDatabase } from './sqlite.ts';
 
-/** Checks that look again find the same: what stands there already is not written twice. @returns how many are new */
+/** Writes findings, skipping duplicates from repeated checks. Returns the number of new findings. */
 export function writeFindings(database: SqliteDatabase, findings: readonly NewFinding[]): number {
   const write = database.prepare(
     `INSERT INTO finding (rule, at_ns, event, text, detail)

@@ -1,4 +1,4 @@
-/** What the logs of a forked run held when it began, from the events in which it says so. Pure. */
+/** Reconstructs the logs that a forked run started with, from its `inherited` events. Pure. */
 import { KeyValueStore } from '../consensus/kv/store.ts';
 import type { Entry } from '../consensus/replica.ts';
 import { branchTo, entriesOf, EntryTree } from './entry-tree.ts';
@@ -6,22 +6,25 @@ import type { EventPayload, TraceEvent } from './model/events.ts';
 import { toldCommand, type Committed } from './model/told-command.ts';
 
 export interface FoundBefore {
-  /** The state that the committed entries led to. */
+  /** The key-value state after applying the committed entries. */
   readonly pairs: ReadonlyMap<string, string>;
-  /** Operations that stood in a log and were not committed: they may be yet, or never. */
+  /** The operations that were in a log but not committed. They may or may not be committed later. */
   readonly open: readonly Entry[];
 }
 
 export class InheritedEntries {
   readonly #tree = new EntryTree();
-  /** Entries that do not lead to the chain hash that was recorded: a redacted text does not. */
+  /** Entries that do not match their recorded chain hash, for example because they were redacted. */
   readonly #unchained: Entry[] = [];
-  /** Values that a node of Paxos had accepted, perhaps behind a hole: there is no log that ends in them. */
+  /** Values that a Paxos node had accepted. They may follow a gap, so they are not part of any chain. */
   readonly #accepted: Entry[] = [];
-  /** How far they were committed at the moment of the fork; undefined where nothing was, and in a run that is no fork. */
+  /**
+   * The committed index and hash at the fork point. Undefined if nothing was committed or the run is not a
+   * fork.
+   */
   committed: Committed | undefined;
 
-  /** Heeds the events in which a forked run begins, and no other. */
+  /** Processes the events that describe the start of a forked run, and ignores all others. */
   feed(event: TraceEvent): void {
     if (event.kind === 'inherited') this.add(event);
     if (event.kind !== 'operator') return;
@@ -36,9 +39,10 @@ export class InheritedEntries {
   }
 
   /**
-   * What the clients of the fork found there; undefined where the committed entries cannot be told from others.
+   * Returns the state that the fork's clients started from, or undefined if the committed entries cannot be
+   * identified.
    *
-   * @param sessions the state machine applied an operation that came twice once
+   * @param sessions True if the state machine used client sessions to skip duplicate operations.
    */
   foundBefore(committed: Committed, sessions: boolean): FoundBefore | undefined {
     const log = this.#committedTo(committed);

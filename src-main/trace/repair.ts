@@ -1,4 +1,4 @@
-/** Finishes a trace whose recorder ended without closing it, from the spools of its run. */
+/** Recovers a trace that its recorder never closed, using the run's spools. */
 import { setImmediate as breathe } from 'node:timers/promises';
 import { CUT_OFF } from './reader/status.ts';
 import { TraceRecording } from './recorder/recording.ts';
@@ -6,10 +6,11 @@ import { TraceRecording } from './recorder/recording.ts';
 const TELL_MS = 250;
 
 /**
- * Records what the spools hold beyond the trace and closes it as truncated. Every source of the run must have ended. A
- * trace that is complete stays as it is. `progress` is told now and then how much still waits.
+ * Records the spooled events that are missing from the trace, then closes it as truncated. All of the run's
+ * processes must have exited. A complete trace is left unchanged. `progress` is called periodically with the
+ * remaining backlog.
  *
- * @throws when the trace is missing, is no trace, or is still being recorded
+ * @throws If the file is missing, is not a trace, or is still being recorded.
  */
 export async function foldSpools(
   traceFile: string,
@@ -23,7 +24,7 @@ export async function foldSpools(
     if (performance.now() - toldMs < TELL_MS) continue;
     toldMs = performance.now();
     progress(recording.backlogBytes);
-    // What was told goes out only between two pieces of work.
+    // Yield to the event loop, so that the progress message can be sent.
     await breathe();
   }
   await recording.close('truncated', reason);

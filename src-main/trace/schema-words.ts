@@ -1,12 +1,15 @@
-/** What the tables of a trace and their columns say, beside the statements that make them. */
+/** Documents the tables and columns of a trace for the manual. */
 import { ASPECTS } from './model/coverage.ts';
 interface TableWords {
   readonly says: string;
-  /** Empty where the name says it all. */
+  /** The description of each column. Empty if the name is self-explanatory. */
   readonly columns: Readonly<Record<string, string>>;
 }
 
-/** Of the densities without `slot_ns` and `slot`, which mean the same in all of them. */
+/**
+ * The description of each table. The density tables omit `slot_ns` and `slot`, which mean the same in all of
+ * them.
+ */
 export const TABLE_WORDS: Readonly<Record<string, TableWords>> = {
   run: {
     says: 'One row.',

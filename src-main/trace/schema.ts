@@ -1,11 +1,16 @@
-/** The tables of a trace file. `resources/docs/trace-format.md` explains them to people who read traces with other tools. */
+/**
+ * The SQLite schema of a trace file. `resources/docs/trace-format.md` documents it for users of other tools.
+ */
 import type { SqliteDatabase } from './sqlite.ts';
 
-/** `QLab` in ASCII: stands in the file's header, so that a trace is known for one without opening its tables. */
+/**
+ * `QLab` in ASCII. It is stored in the file header, so that a trace can be recognized without reading its
+ * tables.
+ */
 export const APPLICATION_ID = 0x514c6162;
 export const SCHEMA_VERSION = 6;
 
-/** Statement by statement; a trace whose tables differ from these is refused by the reader. */
+/** The statements that create the schema. The reader rejects a trace whose tables differ from them. */
 export const STATEMENTS: readonly string[] = [
   `CREATE TABLE run (
     id INTEGER PRIMARY KEY CHECK (id = 1),
@@ -233,27 +238,39 @@ export const STATEMENTS: readonly string[] = [
 ];
 
 /**
- * Widths of the slots of all density tables, finest first, each a multiple of the one before. Buckets of a round width (1, 2 or 5 of a
- * decade) hold at most two slots, so that a zoomed-out window is a few hundred rows.
+ * The time slot widths of the density tables, finest first, each a multiple of the previous one. A bucket
+ * with a round width (1, 2 or 5 times a power of ten) covers at most two slots, so a zoomed-out view reads
+ * only a few hundred rows.
  */
 export const DENSITY_SLOTS_NS: readonly number[] = [
   1e6, 5e6, 1e7, 5e7, 1e8, 5e8, 1e9, 5e9, 1e10, 5e10, 1e11, 5e11,
 ];
-/** Links, operations and marks are counted from this width on; narrower windows hold few of them. */
+/**
+ * The slot widths for link, operation and mark counts. Narrower views contain few enough of them to read
+ * directly.
+ */
 export const COARSE_SLOTS_NS: readonly number[] = DENSITY_SLOTS_NS.filter((widthNs) => widthNs >= 1e7);
 
-/** So many slots are enough for a picture of a whole run. */
+/** The number of slots that is enough to draw a whole run. */
 const SLOTS_SEEN = 8_000;
 
-/** Where only windows of a run are kept, slots of at least this width stay for all of it; the longer it lasts, the wider they are. */
+/**
+ * Returns the narrowest slot width that is kept for the whole run when detailed events are discarded. It
+ * grows with the run's duration.
+ */
 export function lastingSlotNs(durationNs: number): number {
   return DENSITY_SLOTS_NS.findLast((widthNs) => durationNs / widthNs >= SLOTS_SEEN) ?? 0;
 }
 
-/** Copies that took longer than these touch windows far from their sending; each class is looked up by itself. */
+/**
+ * Thresholds that classify messages by time in flight. A slow message can overlap a time range long after it
+ * was sent, so each class is queried separately.
+ */
 export const MESSAGE_SPANS_NS: readonly number[] = [50_000_000, 5_000_000_000];
 
-/** Makes the tables of an empty file. `application_id` comes last: a file without it is not a trace yet. */
+/**
+ * Creates the tables in an empty file. `application_id` is set last, because it marks the file as a trace.
+ */
 export function createTables(database: SqliteDatabase): void {
   database.transaction(() => {
     for (const statement of STATEMENTS) database.exec(statement);
@@ -262,7 +279,10 @@ export function createTables(database: SqliteDatabase): void {
   })();
 }
 
-/** Indexes that a trace made from finished spools gets when all its rows are there: sorting once is cheaper than keeping order. */
+/**
+ * The indexes that are created after all rows are inserted when a trace is built from finished spools.
+ * Sorting once is cheaper than maintaining them.
+ */
 const DEFERRED: readonly string[] = ['event_by_id', 'event_by_cause', 'event_by_kind', 'message_by_rank'];
 
 export function dropDeferredIndexes(database: SqliteDatabase): void {
@@ -274,12 +294,12 @@ export function createDeferredIndexes(database: SqliteDatabase): void {
   for (const name of DEFERRED) database.exec(objects.get(name) ?? '');
 }
 
-/** Every table of a trace. */
+/** Returns the names of all tables in a trace. */
 export function tableNames(): string[] {
   return STATEMENTS.flatMap((statement) => /^CREATE TABLE (\w+)/.exec(statement)?.[1] ?? []);
 }
 
-/** Name -> statement of every table and index that these statements make. */
+/** Maps the name of each table and index in `statements` to its statement. */
 export function objectsOf(statements: readonly string[]): Map<string, string> {
   const objects = new Map<string, string>();
   for (const statement of statements) {
@@ -290,7 +310,7 @@ export function objectsOf(statements: readonly string[]): Map<string, string> {
   return objects;
 }
 
-/** Name -> statement of every table and index of a trace. */
+/** Maps the name of each table and index in the current schema to its statement. */
 export function expectedObjects(): Map<string, string> {
   return objectsOf(STATEMENTS);
 }

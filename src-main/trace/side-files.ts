@@ -1,4 +1,7 @@
-/** The files that SQLite keeps beside a trace. Left beside another one of that name they would damage it. */
+/**
+ * The suffixes of the files that SQLite keeps next to a trace. Stale ones would corrupt a new trace with the
+ * same name.
+ */
 import { rmSync } from 'node:fs';
 
 export const SIDE_SUFFIXES = ['-wal', '-shm', '-journal'] as const;
@@ -7,7 +10,10 @@ export function removeSideFiles(traceFile: string): void {
   for (const suffix of SIDE_SUFFIXES) rmSync(traceFile + suffix, { force: true });
 }
 
-/** The trace goes last: without it nobody would look for what stood beside it. */
+/**
+ * Removes a trace and its side files. The trace is removed last, because nothing would clean up the side
+ * files once it is gone.
+ */
 export function removeTrace(traceFile: string): void {
   removeSideFiles(traceFile);
   rmSync(traceFile, { force: true });

@@ -1,23 +1,24 @@
-/** The only place that opens SQLite: traces, node logs and state machines all come through here. */
+/** The only module that opens SQLite databases, whether for traces, node logs or state machines. */
 import Database from 'better-sqlite3';
 
 export type SqliteDatabase = Database.Database;
 export type SqliteStatement = Database.Statement;
 
 export interface OpenOptions {
-  /** The file must exist and is never written. */
+  /** Opens an existing file without write access. */
   readonly?: boolean;
   /** How long a statement waits for another connection's lock. */
   lockTimeoutMs?: number;
 }
 
 /**
- * Opens (or makes) a database. The schema of a file is never trusted to call functions with side effects, and cell sizes are
- * checked as pages are read, so that a damaged or hostile file ends in an error instead of undefined behaviour.
+ * Opens or creates a database. Its schema may not call functions with side effects, and cell sizes are
+ * checked as pages are read, so a corrupt or malicious file causes an error instead of undefined behaviour.
  *
- * `QUORUM_LAB_SQLITE_BINDING` names a native binding built for a runtime that the shipped one does not fit.
+ * Set `QUORUM_LAB_SQLITE_BINDING` to use a different native binding if the bundled one does not match the
+ * runtime.
  *
- * @throws with SQLite's own code and message when the file cannot be opened
+ * @throws SQLite's own error if the file cannot be opened.
  */
 export function openDatabase(file: string, options: OpenOptions = {}): SqliteDatabase {
   const binding = process.env['QUORUM_LAB_SQLITE_BINDING'];
@@ -33,8 +34,8 @@ export function openDatabase(file: string, options: OpenOptions = {}): SqliteDat
 }
 
 /**
- * From now on what is committed, or moved out of the write-ahead log, stands on the platter. On macOS a plain sync stops at the drive's
- * cache, which a power loss empties; other systems have no such difference.
+ * Makes all later commits and checkpoints reach stable storage. On macOS, a plain fsync only reaches the
+ * drive's cache, which is lost on power failure; other systems make no such distinction.
  */
 export function syncToPlatter(database: SqliteDatabase): void {
   database.pragma('synchronous = FULL');

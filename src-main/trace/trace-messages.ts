@@ -1,4 +1,7 @@
-/** What the lab and the trace's two processes say to each other over IPC (`serialization: 'advanced'`). */
+/**
+ * The IPC messages between the lab and the recorder, reader and writer processes
+ * (`serialization: 'advanced'`).
+ */
 import type { NodeId } from '../consensus/replica.ts';
 import type { Coverage } from './model/coverage.ts';
 import type { Nanoseconds, SourceId } from './model/events.ts';
@@ -6,7 +9,7 @@ import type { RecordedSnapshot } from './model/live-snapshot.ts';
 import type { QueryName, QueryParams } from './model/queries.ts';
 import type { BookmarkChange, NewFinding } from './model/rows.ts';
 
-/** Everything about a run that is known before its first event. */
+/** The metadata of a run that is known before its first event. */
 export interface RunHeader {
   runId: string;
   title: string;
@@ -19,92 +22,114 @@ export interface RunHeader {
   scenario: string | null;
   versions: Record<string, string>;
   machine: { os: string; cpu: string; cores: number };
-  /** What the trace observes of the run. */
+  /** Which aspects of the run the trace records. */
   coverage: Coverage;
 }
 
-/** At which the recorder says `limit`: the run is to end in order, its trace is closed as truncated. */
+/**
+ * The limits at which the recorder sends `limit`. The run then shuts down gracefully, and its trace is closed
+ * as truncated.
+ */
 export interface TraceLimits {
-  /** The size of the trace file; as large as may be unless said. */
+  /** The maximum size of the trace file. Defaults to the largest supported size. */
   traceBytesMax?: number;
-  /** What is left free on its disk. */
+  /** The minimum free space to leave on the disk. */
   freeBytesMin?: number;
 }
 
-/** A run of any length keeps only windows around findings, and what is needed to see the rest from afar. */
+/**
+ * The retention policy for long runs: keep only the time windows around findings, plus a summary of the rest.
+ */
 export interface WindowsKept {
-  /** Before the first event that shows a finding, and after the last. */
+  /** How much to keep before the first event of a finding. `afterMs` applies after its last event. */
   beforeMs: number;
   afterMs: number;
-  /** The newest stretch that was checked is always there: a finding may be told that late. */
+  /** How much of the most recently checked time to keep, because a finding may be reported this late. */
   newestMs: number;
-  /** All windows together; of later findings only the words are kept. */
+  /** The limit on the total length of all windows. Later findings keep only their text. */
   windowsMsMax: number;
-  /** The spools are written in parts of this size, each of which goes when it has been read. */
+  /** Spools are written in parts of this size, and each part is deleted once it has been read. */
   spoolPartBytes: number;
 }
 
-/** First message to a recorder. Started again over the same folder it goes on where the trace file ends. */
+/**
+ * The first message to a recorder. A recorder that is restarted on the same folder resumes where the trace
+ * ends.
+ */
 export interface RecorderStart {
   kind: 'start';
   traceFile: string;
   spoolFolder: string;
   header: RunHeader;
-  /** It was given a low priority: should it get too little of the processor for its work, it resigns. */
+  /** True if the recorder runs at low priority. It then resigns if it gets too little CPU time to keep up. */
   givesWay?: boolean;
   limits?: TraceLimits;
-  /** Everything is kept unless said. */
+  /** The retention policy. By default, everything is kept. */
   windows?: WindowsKept;
 }
-/** Instead of `start`: take what the spools of a cut-off run still hold into its trace, close it as truncated and leave. */
+/**
+ * Sent instead of `start` to recover an interrupted run: record what remains in its spools, close the trace
+ * as truncated, and exit.
+ */
 export interface RecorderFold {
   kind: 'fold';
   traceFile: string;
   spoolFolder: string;
-  /** Why the trace was not closed, where that is known. */
+  /** Why the trace was not closed, if known. */
   reason?: string;
 }
 export type ToRecorder =
   | RecorderStart
   | RecorderFold
-  /** Snapshots at most this often, the next only after `snapshotTaken`; 0 ends them. */
+  /**
+   * Requests live snapshots at up to `hz` per second, each only after `snapshotTaken`. A rate of 0 stops
+   * them.
+   */
   | { kind: 'watch'; hz: number }
   | { kind: 'snapshotTaken' }
-  /** Answered by `bookmarked` with the same id. */
+  /** Edits a bookmark. The reply is `bookmarked` with the same id. */
   | { kind: 'bookmark'; id: number; change: BookmarkChange }
-  /** What checks found; what the trace has of it already is not written again. */
+  /** Writes findings to the trace, skipping duplicates. */
   | { kind: 'findings'; findings: readonly NewFinding[] }
-  /** Where only windows are kept: checks have seen all that had happened by then, and nothing later may be forgotten. */
+  /**
+   * The checks have processed all events up to `untilNs`. Under a retention policy, later events must not be
+   * discarded.
+   */
   | { kind: 'checked'; untilNs: Nanoseconds }
-  /** Every source has ended: read the spools to their end, close the trace as complete (truncated after a `limit`), say `closed` and leave. */
+  /**
+   * Every source has exited. Read the rest of the spools, close the trace as complete (or truncated, after
+   * `limit`), send `closed` and exit.
+   */
   | { kind: 'close'; reason: string };
 export type FromRecorder =
   | { kind: 'ready' }
   | { kind: 'snapshot'; snapshot: RecordedSnapshot }
-  /** `error`: it was not done, and why. */
+  /** The reply to `bookmark`. `error` is set if the edit failed. */
   | { kind: 'bookmarked'; id: number; error?: string }
-  /** Said once: the run is to end, for this reason. Until then everything is still recorded. */
+  /** Sent once, when a limit is reached and the run must end. Recording continues until then. */
   | { kind: 'limit'; reason: string }
-  /** It is at work on closing; said every second or so, because what waits in the spools may take minutes. */
+  /**
+   * Sent about once per second while the trace is closing, because the backlog can take minutes to record.
+   */
   | { kind: 'closing'; backlogBytes: number }
   | { kind: 'closed'; events: number; gaps: number }
-  /** It leaves: somebody of ordinary priority is to go on where it stopped. */
+  /** The recorder is exiting, and one with normal priority should take over. */
   | { kind: 'resigned' }
   | { kind: 'failed'; error: string };
 
 export interface ReaderStart {
   kind: 'start';
   traceFile: string;
-  /** It was recorded elsewhere: nothing in it is believed. */
+  /** True if the trace is external and therefore untrusted. */
   foreign?: boolean;
 }
-/** Instead of `start`: reads the whole file, says whether it is sound, and leaves. */
+/** Sent instead of `start` to verify the whole file, report the result and exit. */
 export interface ReaderVerify {
   kind: 'verify';
   traceFile: string;
   part: VerifiedPart;
 }
-/** The pages and how they hang together; or the form of the rows that stand in them. */
+/** What to verify: SQLite's page structure (`pages`), or the shape of the rows (`forms`). */
 export type VerifiedPart = 'pages' | 'forms';
 export type ToReader =
   | ReaderStart
@@ -112,31 +137,43 @@ export type ToReader =
   | { [Q in QueryName]: { kind: 'query'; id: number; query: Q; params: QueryParams<Q> } }[QueryName];
 export type FromReader =
   | { kind: 'ready' }
-  /** The file is no trace, damaged, or of a later version: a sentence that names file and remedy. */
+  /**
+   * The file is not a trace, is corrupt, or is from a later version. `error` names the file and says what to
+   * do.
+   */
   | { kind: 'refused'; error: string }
-  /** Text crosses, and is read, in half the time that a structured clone of thousands of rows takes. */
+  /**
+   * A query result. JSON text transfers and parses in half the time of a structured clone of thousands of
+   * rows.
+   */
   | { kind: 'answer'; id: number; json: string }
   | { kind: 'error'; id: number; error: string }
-  /** How much of the forms is done, 0 to 1. Of pages nothing is said: one statement checks them all. */
+  /**
+   * The progress of row verification, from 0 to 1. The page check is a single statement and reports no
+   * progress.
+   */
   | { kind: 'verifying'; done: number }
-  /** What is wrong with the file, a part of a sentence each; none: it is sound. */
+  /** The problems found, each as a sentence fragment. Empty if the file is valid. */
   | { kind: 'verified'; problems: string[] };
 
-/** The only message to a writer, which changes a trace that nobody records any more, says so and leaves. */
+/** The only message to a writer process, which modifies a finished trace, replies and exits. */
 export type ToWriter =
   | ({
       traceFile: string;
-      /** The run that the file must hold. */
+      /** The id of the run that the file must contain. */
       runId: string;
     } & (
       | { kind: 'bookmark'; change: BookmarkChange }
       | { kind: 'findings'; findings: readonly NewFinding[] }
     ))
-  /** A trace from elsewhere, of an earlier version, is brought to this one where it lies. */
+  /** Migrates an external trace from an earlier version, in place. */
   | { kind: 'migrate'; traceFile: string };
 export type FromWriter = { kind: 'done' } | { kind: 'refused'; error: string };
 
-/** Spool files are `<source>-<incarnation>.spool` in the run's spool folder; of one written in parts the later ones `….2.spool` and so on. */
+/**
+ * Returns the name of a spool file: `<source>-<incarnation>.spool`. Later parts end in `.2.spool`, `.3.spool`
+ * and so on.
+ */
 export function spoolFileName(source: SourceId, incarnation: number, part = 1): string {
   return `${source}-${incarnation}${part === 1 ? '' : `.${part}`}.spool`;
 }

@@ -4,13 +4,16 @@ import { deriveCoverage } from '../model/format-coverage.ts';
 import { objectIn, optionsOf } from '../run-row.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 
-/** etcd logs every term. Redaction hides which program wrote the logs, so their terms count as assumed. */
+/**
+ * True if a trace from server logs may contain assumed terms. etcd logs every term, but redaction hides which
+ * program wrote the logs, so redacted terms count as assumed.
+ */
 export function hasAssumedTerms(run: { options: object; versions: object }): boolean {
   const { imported } = run.options as { imported?: { written?: unknown } };
   return deriveCoverage(run).terms === 'partial' && !String(imported?.written).startsWith('etcd');
 }
 
-/** hashicorp/raft logs only the term of a candidacy, so the term of any other leadership was assumed. */
+/** True if this event's term was assumed. hashicorp/raft logs a term only for a candidacy. */
 export function isTermAssumed(payload: EventPayload, source: SourceId): boolean {
   if (payload.kind === 'leader') return payload.leader !== null && payload.leader !== source;
   return payload.kind === 'role' && payload.to === 'leader' && payload.from !== 'candidate';

@@ -1,4 +1,7 @@
-/** From version 1 to 3: bookmarks with titles and notes, lanes as rows, and densities at more widths and of more things. */
+/**
+ * Migrates from version 1 to 3, adding bookmark titles and notes, the lane table, and more density tables and
+ * slot widths.
+ */
 import { randomUUID } from 'node:crypto';
 import type { NodeId } from '../../consensus/replica.ts';
 import type { EventKind, Nanoseconds } from '../model/events.ts';
@@ -33,7 +36,7 @@ interface OldBookmark {
   text: string;
 }
 
-/** When they were made nobody wrote down: the run's start stands for it. */
+/** Copies the old bookmarks. Their creation time was not recorded, so the run's start time is used. */
 function keepBookmarks(database: SqliteDatabase, bookmarks: readonly OldBookmark[]): void {
   const startedAt = database.prepare('SELECT started_at FROM run').pluck().get();
   const insert = database.prepare(
@@ -42,7 +45,10 @@ function keepBookmarks(database: SqliteDatabase, bookmarks: readonly OldBookmark
   for (const { at_ns, event, text } of bookmarks) insert.run(randomUUID(), at_ns, event, text, startedAt);
 }
 
-/** Nothing is written before all has been read: a connection does one at a time. */
+/**
+ * Recomputes the density tables. All reading finishes before any writing, because a connection cannot do both
+ * at once.
+ */
 function countAnew(database: SqliteDatabase): void {
   const density = new Density(database);
   const kinds = database.prepare('SELECT kind, at_ns FROM event INDEXED BY event_by_kind').raw();

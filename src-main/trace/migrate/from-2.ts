@@ -1,4 +1,7 @@
-/** Version 2 had slots for commits alone; now they tell beside it how far the logs had grown. */
+/**
+ * Migrates from version 2, whose density table had only commits. Version 3 also records how far each log had
+ * grown.
+ */
 import type { LogIndex, NodeId } from '../../consensus/replica.ts';
 import type { Nanoseconds } from '../model/events.ts';
 import { Density } from '../recorder/density.ts';
@@ -13,12 +16,15 @@ const COMMIT_DENSITY = `CREATE TABLE commit_density (
     PRIMARY KEY (slot_ns, slot)
   ) WITHOUT ROWID`;
 
-/** The tables of version 2, statement by statement, as every trace of that version holds them. */
+/** The schema of version 2, exactly as every trace of that version stores it. */
 export const VERSION_2: readonly string[] = VERSION_3.map((statement) =>
   statement.startsWith('CREATE TABLE log_density') ? COMMIT_DENSITY : statement,
 );
 
-/** Commits are taken over: of stretches that were forgotten nothing else tells. */
+/**
+ * Copies the commit counts instead of recomputing them, because discarded time ranges have no other record of
+ * them.
+ */
 export function from2(database: SqliteDatabase): void {
   database.exec(objectsOf(VERSION_3).get('log_density') ?? '');
   database.exec(
@@ -30,7 +36,10 @@ export function from2(database: SqliteDatabase): void {
   density.flush();
 }
 
-/** Their bodies hold the entries, and are not needed. */
+/**
+ * Adds `append` events to the density tables. It reads only `last`, because the full bodies contain the
+ * entries.
+ */
 export function countAppended(database: SqliteDatabase, density: Density): void {
   const rows = database
     .prepare(

@@ -1,14 +1,17 @@
-/** Version 3 knew elections alone, and counted some of them from another moment than the loss of the leader. */
+/**
+ * Migrates from version 3, which had no `leaderless` table and did not always measure elections from the loss
+ * of the leader.
+ */
 import { objectsOf } from '../schema.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 import { VERSION_4 } from './from-4.ts';
 
-/** The tables of version 3, statement by statement, as every trace of that version holds them. */
+/** The schema of version 3, exactly as every trace of that version stores it. */
 export const VERSION_3: readonly string[] = VERSION_4.filter(
   (statement) => !statement.startsWith('CREATE TABLE leaderless'),
 );
 
-/** The migration from version 5 fills the table. */
+/** Creates the `leaderless` table, which the migration from version 5 fills. */
 export function from3(database: SqliteDatabase): void {
   database.exec(objectsOf(VERSION_4).get('leaderless') ?? '');
 }

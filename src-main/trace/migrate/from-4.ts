@@ -1,4 +1,7 @@
-/** Version 4 did not tell in which ballot an entry was accepted, and of Paxos held no entries at all. */
+/**
+ * Migrates from version 4, which did not store the ballot in which an entry was accepted and had no entry
+ * rows for Paxos.
+ */
 import { LogEntries } from '../recorder/log-entries.ts';
 import { protocolIn } from '../run-row.ts';
 import { objectsOf } from '../schema.ts';
@@ -11,7 +14,7 @@ function isOfEntries(statement: string): boolean {
   return /^CREATE (TABLE entry |INDEX entry_)/.test(statement);
 }
 
-/** The tables of version 4, statement by statement, as every trace of that version holds them. */
+/** The schema of version 4, exactly as every trace of that version stores it. */
 export const VERSION_4: readonly string[] = VERSION_5.map((statement) =>
   isOfEntries(statement) ? statement.replace(BALLOT, '') : statement,
 );

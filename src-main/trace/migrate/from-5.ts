@@ -1,4 +1,7 @@
-/** Version 5 did not record when faults acted at the nodes, nor its coverage. Its elections and leaderless times are computed again, by today's definitions. */
+/**
+ * Migrates from version 5, which recorded neither coverage nor when faults took effect on the nodes.
+ * Elections and leaderless periods are recomputed with the current definitions.
+ */
 import { insertCoverage } from '../coverage-rows.ts';
 import { deriveCoverage } from '../model/format-coverage.ts';
 import { ElectionRows } from '../recorder/election-rows.ts';
@@ -10,12 +13,15 @@ import { markAssumedTerms } from './assumed-terms.ts';
 
 const AT_NODES = ',\n    applied_ns INTEGER,\n    lifted_ns INTEGER';
 
-/** The statements of version 5, exactly as every trace of that version stores them. */
+/** The schema of version 5, exactly as every trace of that version stores it. */
 export const VERSION_5: readonly string[] = STATEMENTS.filter(
   (statement) => !statement.startsWith('CREATE TABLE coverage'),
 ).map((statement) => statement.replace(AT_NODES, ''));
 
-/** Elections in discarded time ranges stay as they are, because their events are gone. */
+/**
+ * Migrates a version 5 trace. Elections in discarded time ranges are not recomputed, because their events are
+ * gone.
+ */
 export function from5(database: SqliteDatabase): void {
   database.exec(objectsOf(STATEMENTS).get('coverage') ?? '');
   insertCoverage(
@@ -31,7 +37,10 @@ export function from5(database: SqliteDatabase): void {
   recomputeElections(database);
 }
 
-/** A trace with a damaged event keeps its stored rows, so that it still opens and verification can name the damage. */
+/**
+ * Recomputes the elections. A trace with a corrupt event keeps its stored rows, so that it still opens and
+ * verification can report the damage.
+ */
 function recomputeElections(database: SqliteDatabase): void {
   try {
     database.transaction(() => new ElectionRows(database).finish())();

@@ -1,17 +1,21 @@
-/** Brings the file of an earlier version to this one, where it lies. */
+/** Migrates a trace file from an earlier version, in place. */
 import { APPLICATION_ID, SCHEMA_VERSION } from '../schema.ts';
 import { openDatabase } from '../sqlite.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 import { migrate } from './migrate.ts';
 
-/** Whether this is a trace that only a migration makes readable. */
+/** True if the database is a trace from an earlier version, which must be migrated before it can be read. */
 export function isEarlier(database: SqliteDatabase): boolean {
   if (database.pragma('application_id', { simple: true }) !== APPLICATION_ID) return false;
   const version = Number(database.pragma('user_version', { simple: true }));
   return version > 0 && version < SCHEMA_VERSION;
 }
 
-/** The tables of the file must have been compared with those of its version. @throws when it cannot be written */
+/**
+ * Migrates a trace file. The caller must already have checked that its tables match its version.
+ *
+ * @throws If the file cannot be written.
+ */
 export function migrateFile(file: string): void {
   const database = openDatabase(file);
   try {

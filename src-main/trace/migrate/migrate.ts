@@ -1,4 +1,4 @@
-/** Brings a trace of an earlier version to this one. */
+/** Migrates a trace from an earlier version to the current one. */
 import { APPLICATION_ID, SCHEMA_VERSION, STATEMENTS, objectsOf } from '../schema.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 import { from1 } from './from-1.ts';
@@ -8,7 +8,7 @@ import { VERSION_4, from4 } from './from-4.ts';
 import { VERSION_5, from5 } from './from-5.ts';
 import { VERSION_1 } from './version-1.ts';
 
-/** The statements that made the tables and indexes of each version, which a file must hold word for word. */
+/** The schema of each version. A file's statements must match exactly. */
 const VERSIONS: ReadonlyMap<number, readonly string[]> = new Map([
   [1, VERSION_1],
   [2, VERSION_2],
@@ -18,7 +18,7 @@ const VERSIONS: ReadonlyMap<number, readonly string[]> = new Map([
   [SCHEMA_VERSION, STATEMENTS],
 ]);
 
-/** Version -> the steps that bring a trace of it to this one. */
+/** Maps each version to the steps that migrate it to the current one. */
 const MIGRATIONS: ReadonlyMap<number, readonly ((database: SqliteDatabase) => void)[]> = new Map([
   [1, [from1, from3, from4, from5]],
   [2, [from2, from3, from4, from5]],
@@ -27,16 +27,18 @@ const MIGRATIONS: ReadonlyMap<number, readonly ((database: SqliteDatabase) => vo
   [5, [from5]],
 ]);
 
-/** Name -> statement of every table and index of a trace of that version; undefined for one that never was. */
+/** Maps each table and index name of a version to its statement. Returns undefined for an unknown version. */
 export function schemaOf(version: number): ReadonlyMap<string, string> | undefined {
   const statements = VERSIONS.get(version);
   return statements && objectsOf(statements);
 }
 
 /**
- * In one transaction: the file is of its old version or of this one, whenever the process ends. Its tables must be those of its version.
- * @returns whether anything was to be done
- * @throws when the file is no trace, of a version that never was, or cannot be written
+ * Migrates a trace in one transaction, so that a crash leaves it in either the old or the new version. Its
+ * tables must match its version.
+ *
+ * @returns False if the trace was already up to date.
+ * @throws If the file is not a trace, has an unknown version, or cannot be written.
  */
 export function migrate(database: SqliteDatabase): boolean {
   if (database.pragma('application_id', { simple: true }) !== APPLICATION_ID)

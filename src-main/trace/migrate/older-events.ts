@@ -34,7 +34,10 @@ export function repairOlderEvents(
   return merged(readEventsOfKinds(database, kinds), ends);
 }
 
-/** A fault on links ended when its time was up or when its end was requested, whichever came first. Returns the ends in order. */
+/**
+ * Infers when each link fault ended: when it expired or its end was requested, whichever came first. Returns
+ * the ends in time order.
+ */
 function inferEnds(database: SqliteDatabase): TraceEvent[] {
   const rows = database
     .prepare(
@@ -65,7 +68,10 @@ function* merged(events: Iterable<TraceEvent>, others: readonly TraceEvent[]): G
   }
 }
 
-/** Within one nanosecond the nodes and clients acted first, then the lab reacted, and then the nodes that it started came up. */
+/**
+ * Sorts events with equal timestamps into causal order: first nodes and clients, then the lab, then the nodes
+ * that the lab started.
+ */
 function* inCausalOrder(events: Iterable<TraceEvent>): Generator<TraceEvent> {
   const rank = ({ source, kind }: TraceEvent): number =>
     kind === 'node-started' ? 2 : source === 'lab' ? 1 : 0;

@@ -3,7 +3,7 @@ import type { EventPayload } from '../model/events.ts';
 import { CODED_KINDS, releasedReasonFacts, withReasonCode } from '../model/released-reasons.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 
-/** Damaged rows are left as they are, for the reader to report. */
+/** Adds reason codes to events and keyframes. Corrupt rows are left for the reader to report. */
 export function addReasonCodes(database: SqliteDatabase): void {
   database.function('coded_body', codedBody);
   database.function('coded_state', codedState);
@@ -13,14 +13,16 @@ export function addReasonCodes(database: SqliteDatabase): void {
   database.exec('UPDATE keyframe SET state = coded_state(state) WHERE coded_state(state) IS NOT NULL');
 }
 
-/** Returns null if there is nothing to add. */
+/** Returns an event body with its reason code added, or null if there is nothing to add. */
 function codedBody(body: unknown, source: unknown): string | null {
   const payload = parseRecord(body) as EventPayload | undefined;
   const coded = payload && withReasonCode(payload, String(source));
   return coded === payload ? null : JSON.stringify(coded);
 }
 
-/** A keyframe holds each node's last refusal. Returns null if there is nothing to add. */
+/**
+ * Adds `refusedLogs` to each node's last rejection in a keyframe. Returns null if there is nothing to add.
+ */
 function codedState(json: unknown): string | null {
   const state: { readonly nodes?: unknown } | undefined = parseRecord(json);
   const nodes = (Array.isArray(state?.nodes) ? state.nodes : []) as (Record<string, unknown> | null)[];

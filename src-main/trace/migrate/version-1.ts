@@ -1,4 +1,4 @@
-/** The tables of version 1, statement by statement, as every trace of that version holds them. Never to be changed. */
+/** The schema of version 1, exactly as every trace of that version stores it. Never change it. */
 export const VERSION_1: readonly string[] = [
   `CREATE TABLE run (
     id INTEGER PRIMARY KEY CHECK (id = 1),

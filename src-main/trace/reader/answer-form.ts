@@ -1,17 +1,21 @@
 /**
- * Looks through an answer from a trace that somebody else made before the window gets it: figures are numbers, nothing is nested
- * without end, and the whole is of a size that a window can take.
+ * Validates a query result from an untrusted trace before it reaches the UI. Numeric fields must be numbers,
+ * and both nesting depth and total size are limited.
  */
 
 const DEPTH_MAX = 48;
 const VALUES_MAX = 1_500_000;
 const TEXT_CHARS_MAX = 24 * 2 ** 20;
-/** Ends of the names under which the model's types hold numbers, null, or (in options) ranges of them, and the names that are theirs alone. */
+/** Matches the names of fields that must hold a number, null or (in options) a range of numbers. */
 const FIGURE = /(?:Ns|Ms|Bytes|Index)$|^(?:seq|incarnation|step|durableIndex|splitVotes|attempts|total)$/;
-/** Commands hold words of scenarios under names of their own: a refused step is told as `step`. */
+/** Inside this field, `step` is the text of a rejected scenario step, not a number. */
 const WORDS = 'command';
 
-/** @throws when it is none that a window could show */
+/**
+ * Validates a query result.
+ *
+ * @throws If the result is malformed or too large to display.
+ */
 export function checkAnswer(answer: unknown): void {
   let values = 0;
   let chars = 0;
@@ -31,7 +35,7 @@ export function checkAnswer(answer: unknown): void {
     }
   };
   const lookAt = (name: string, value: unknown, depth: number, inWords: boolean): void => {
-    // A field of many rows may come as a list of its values.
+    // In a columnar result, a field holds an array of values.
     const values = Array.isArray(value) ? value : [value];
     const isFigure = FIGURE.test(name) && !(inWords && name === 'step');
     if (isFigure && values.some((one) => typeof one === 'string' || typeof one === 'boolean'))

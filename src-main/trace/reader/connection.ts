@@ -1,4 +1,7 @@
-/** A read-only connection to a trace file, wherever the file lies and whoever else has it open. */
+/**
+ * A read-only connection to a trace file. It works in read-only folders and while other processes have the
+ * file open.
+ */
 import { chmodSync, constants, copyFileSync, existsSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { makeScratch, type Scratch } from '../../runtime/scratch.ts';
@@ -15,29 +18,34 @@ import { checkBytes, recordedByEarlier, refusalOf } from './refusal.ts';
 import { checkTables } from './tables.ts';
 
 export interface ConnectionOptions {
-  /** It was recorded elsewhere: nothing in it is believed, and nothing is written to it. */
+  /**
+   * True if the trace is external. Its contents are then validated, and the file is not migrated in place.
+   */
   readonly foreign?: boolean;
-  /** A trace of an earlier version stays as it is; its tables are not those that queries ask. */
+  /** Opens a trace from an earlier version without migrating it. Queries will not work on its tables. */
   readonly anyVersion?: boolean;
 }
 
 interface Opened {
   readonly database: SqliteDatabase;
-  /** Goes with the connection. */
+  /** A scratch folder that is removed when the connection closes. */
   readonly temporary?: Scratch;
 }
 
 export class TraceConnection {
   readonly file: string;
   readonly database: SqliteDatabase;
-  /** Whether somebody may still write the file. A recorder cannot close a trace that others hold open. */
+  /**
+   * True if another process may still write to the file. A recorder cannot close a trace while others have it
+   * open.
+   */
   readonly shared: boolean;
   readonly #statements = new Map<string, SqliteStatement>();
   readonly #temporary: Scratch | undefined;
   #protocol: string | undefined;
   #coverage: Coverage | undefined;
 
-  /** @throws TraceRefused */
+  /** @throws TraceRefused if the file is not a readable trace. */
   constructor(file: string, { foreign = false, anyVersion = false }: ConnectionOptions = {}) {
     this.file = file;
     try {
@@ -59,7 +67,7 @@ export class TraceConnection {
     }
   }
 
-  /** The one that ran, in whose words its events are told. */
+  /** The protocol of the run, which determines the terms used in event descriptions. */
   get protocol(): string {
     this.#protocol ??= protocolIn(this.database);
     return this.#protocol;
@@ -70,7 +78,7 @@ export class TraceConnection {
     return this.#coverage;
   }
 
-  /** Prepared once a connection. */
+  /** Returns a prepared statement, cached for the lifetime of the connection. */
   statement(sql: string): SqliteStatement {
     let statement = this.#statements.get(sql);
     if (statement === undefined) {
@@ -86,7 +94,10 @@ export class TraceConnection {
   }
 }
 
-/** A trace of an earlier version is brought to this one: the file itself where it is ours and can be written, else a copy. */
+/**
+ * Opens a trace, migrating it if necessary. A local, writable file is migrated in place; any other is
+ * migrated in a temporary copy.
+ */
 function openOfThisVersion(file: string, foreign: boolean): Opened {
   const opened = openAnywhere(file);
   if (!isEarlier(opened.database)) return opened;
@@ -109,7 +120,10 @@ function openOfThisVersion(file: string, foreign: boolean): Opened {
   }
 }
 
-/** Its recorder, of an earlier lab, goes on to write the tables of its own version. */
+/**
+ * True if a recorder is still writing the trace. An older recorder would keep writing its own schema, so the
+ * file must not be migrated.
+ */
 function isBeingRecorded(database: SqliteDatabase): boolean {
   const row = database.prepare('SELECT status, recorder_pid AS pid, recorder_token AS token FROM run').get();
   const { status, pid, token } = row as { status: string; pid: number | null; token: string | null };
@@ -117,8 +131,8 @@ function isBeingRecorded(database: SqliteDatabase): boolean {
 }
 
 /**
- * A trace that was cut off needs a file beside it even to be read, and one whose last write was interrupted must be taken back to before it.
- * In a folder that cannot be written both are done in a copy.
+ * Opens a trace, using a temporary copy if its folder is read-only. SQLite needs to write side files to read
+ * a truncated trace, and to roll back an interrupted write.
  */
 function openAnywhere(file: string): Opened {
   try {
@@ -141,20 +155,25 @@ function openReadable(file: string): SqliteDatabase {
   }
 }
 
-/** @param change what is done to it before it can only be read */
+/**
+ * Opens a temporary copy of a trace.
+ *
+ * @param change Modifies the copy before it becomes read-only.
+ */
 function openCopy(file: string, change?: (database: SqliteDatabase) => void): Opened {
   const temporary = makeScratch('trace');
   try {
     const copy = join(temporary.folder, basename(file));
-    // Without a copy of its blocks, where the file system can do that.
+    // Use a copy-on-write clone if the file system supports it.
     for (const suffix of ['', ...sideFiles(file)]) {
       copyFileSync(file + suffix, copy + suffix, constants.COPYFILE_FICLONE);
-      // A file that can only be read has a copy that can only be read.
+      // The copy inherits the original's permissions, which may be read-only.
       chmodSync(copy + suffix, 0o600);
     }
     const database = openDatabase(copy);
     change?.(database);
-    // The reader may be killed at any moment. Where the system lets go of a name while the file is open, none is left then.
+    // The reader can be killed at any time. Where the system allows it, unlink the copy while it is open so
+    // that nothing is left behind.
     database.pragma('journal_mode = DELETE');
     database.pragma('query_only = ON');
     if (process.platform === 'win32') return { database, temporary };

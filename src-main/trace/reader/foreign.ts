@@ -1,27 +1,37 @@
 /**
- * What is asked of a trace from elsewhere before anything of it is read: a value of a hundred megabytes would be taken into
- * memory whole. SQLite tells how long a value is without reading it.
+ * Checks an external trace before any of it is read, because a 100 MB value would be loaded into memory
+ * whole. SQLite can report a value's length without reading it.
  */
 import { statSync } from 'node:fs';
 import type { SqliteDatabase } from '../sqlite.ts';
 import { damaged } from './refusal.ts';
 
-/** The longest that a recorder writes are keyframes of large clusters and batches of large commands. */
+/**
+ * The maximum size of a value. The largest that a recorder writes are keyframes of large clusters and batches
+ * of large commands.
+ */
 const VALUE_BYTES_MAX = 4 * 2 ** 20;
-/** Every opening reads the run's own row: scenarios are the longest values in it. */
+/**
+ * The maximum size of a value in the `run` row, which is read on every open. The scenario text is its largest
+ * value.
+ */
 const RUN_VALUE_BYTES_MAX = 2 ** 20;
-/** Up to this size all tables are looked through at once; larger files are when they are verified. */
+/** Files up to this size are scanned when they are opened. Larger files are scanned during verification. */
 const LOOKED_THROUGH_BYTES_MAX = 32 * 2 ** 20;
 const CACHE_KIB = 16 * 1024;
 
-/** @throws TraceRefused */
+/**
+ * Checks the size limits and the `run` row of an external trace.
+ *
+ * @throws TraceRefused if a check fails.
+ */
 export function checkForeign(database: SqliteDatabase, file: string): void {
   database.pragma(`cache_size = -${CACHE_KIB}`);
   database.pragma('mmap_size = 0');
   checkRun(database, file);
   const { size } = statSync(file);
   if (size > LOOKED_THROUGH_BYTES_MAX) return;
-  // Most of a trace that is still recorded, or was cut off, may stand in the log beside it.
+  // If the trace is live or truncated, most of its data may be in the write-ahead log.
   const bytes = size + (statSync(`${file}-wal`, { throwIfNoEntry: false })?.size ?? 0);
   for (const table of tablesOf(database)) {
     const flaw =
@@ -31,7 +41,10 @@ export function checkForeign(database: SqliteDatabase, file: string): void {
   }
 }
 
-/** A table with a damaged page still shows what else it holds, and its verification tells of the rest. */
+/**
+ * Runs a check and ignores read errors. A table with a corrupt page is still partly usable, and verification
+ * reports the damage.
+ */
 function whereReadable(look: () => string | undefined): string | undefined {
   try {
     return look();
@@ -40,7 +53,7 @@ function whereReadable(look: () => string | undefined): string | undefined {
   }
 }
 
-/** The tables with their columns, as the statements that made them say. */
+/** Lists the tables in a database with their columns. */
 export function tablesOf(database: SqliteDatabase): { name: string; columns: string[] }[] {
   const names = database
     .prepare("SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT LIKE 'sqlite_%'")
@@ -52,13 +65,16 @@ export function tablesOf(database: SqliteDatabase): { name: string; columns: str
   }));
 }
 
-/** Says that pages are read over and over: such a table has rows without end to whoever reads them one after the other. */
+/**
+ * Reports a table with more rows than the file could hold. Its pages must be linked repeatedly, so a scan
+ * might never end.
+ */
 function overfull(
   database: SqliteDatabase,
   { name, columns }: { name: string; columns: string[] },
   bytes: number,
 ): string | undefined {
-  // A row takes at least a byte for each column.
+  // A row takes at least one byte per column.
   const rowsMax = Math.ceil(bytes / columns.length);
   const rows = database
     .prepare(`SELECT count(*) FROM (SELECT 1 FROM "${name}" NOT INDEXED LIMIT ?)`)
@@ -67,7 +83,7 @@ function overfull(
   return rows > rowsMax ? `${name} has more rows than the file has room for` : undefined;
 }
 
-/** Says which column holds a value that no recorder writes. */
+/** Reports the first column with a value that is larger than any recorder writes. */
 export function oversized(
   database: SqliteDatabase,
   { name, columns }: { name: string; columns: string[] },
@@ -86,12 +102,12 @@ export function oversized(
   return undefined;
 }
 
-/** A condition in SQL. */
+/** Returns an SQL condition that is true if the column's value is too large. */
 export function isTooLong(column: string): string {
   return `octet_length("${column}") > ${VALUE_BYTES_MAX}`;
 }
 
-/** Every view shows what stands there. */
+/** Validates the `run` row, which every view displays. */
 function checkRun(database: SqliteDatabase, file: string): void {
   const columns = database.prepare("SELECT name FROM pragma_table_info('run')").pluck().all() as string[];
   const lengths = database
@@ -130,7 +146,7 @@ function checkJson(file: string, run: Record<string, unknown>): void {
   if (!areNodes) throw damaged(file, 'run.nodes is no list of nodes');
 }
 
-/** How deep objects and lists are nested; counts no further than ten. */
+/** Returns the nesting depth of a value, up to a maximum of ten. */
 function depthOf(value: unknown, depth = 1): number {
   if (typeof value !== 'object' || value === null || depth > 9) return depth;
   let deepest = depth;

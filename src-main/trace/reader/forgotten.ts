@@ -1,8 +1,8 @@
-/** A run that keeps only windows forgets what went before, bit by bit. */
+/** A run with a retention policy gradually discards its older events. */
 import type { Nanoseconds } from '../model/events.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 
-/** Up to which moment something has been forgotten; 0: nothing has. */
+/** Returns the end of the latest discarded time range, or 0 if nothing was discarded. */
 export function forgottenToNs(database: SqliteDatabase): Nanoseconds {
   const newest = database.prepare(
     `SELECT body ->> '$.toNs' FROM event WHERE kind = 'forgotten' ORDER BY at_ns DESC LIMIT 1`,

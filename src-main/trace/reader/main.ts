@@ -1,4 +1,4 @@
-/** The reader process: answers questions about one trace. It may be killed at any moment. */
+/** The entry point of the reader process, which runs queries on one trace. It may be killed at any time. */
 import { forkedByLab } from '../../runtime/forked.ts';
 import { reasonOf } from '../../runtime/reason.ts';
 import type { QueryName, QueryParams } from '../model/queries.ts';
@@ -8,7 +8,10 @@ import type { OpenTrace } from './open.ts';
 import { answers } from './queries/index.ts';
 import { verifyTrace } from './verify.ts';
 
-/** Nobody asks any more: what belongs together comes closer behind each other. */
+/**
+ * The reader counts as idle after this long without a query. Related queries arrive closer together than
+ * that.
+ */
 const IDLE_MS = 1;
 
 const { say, leave } = forkedByLab<FromReader>();
@@ -16,8 +19,8 @@ let trace: OpenTrace | undefined;
 let idle: NodeJS.Timeout | undefined;
 
 /**
- * Between questions next to nothing of the young heap is still needed, and V8 has it free in a third of a millisecond. In the middle of an answer
- * it would have to move what the answer is made from, which takes as long as the answer.
+ * Runs a minor garbage collection between queries, when almost nothing is live and it takes about 0.3 ms.
+ * During a query, V8 would have to move the live data, which takes as long as the query itself.
  */
 function tidyUp(): void {
   void globalThis.gc?.({ type: 'minor' });
@@ -53,7 +56,7 @@ process.on('message', (message: ToReader) => {
     try {
       say(answer(trace, message));
     } catch {
-      // It could not be put into a message: too large, or nested too deeply.
+      // The result is too large or too deeply nested to send.
       say({ kind: 'error', id, error: `the answer to "${query}" is too large to be shown.` });
     }
     idle = setTimeout(tidyUp, IDLE_MS).unref();

@@ -1,4 +1,4 @@
-/** Opens a trace and answers every question of `TraceQueries`, in the reader process and in the command line alike. */
+/** Opens a trace and runs the queries in `TraceQueries`. Both the reader process and the CLI use it. */
 import { reasonOf } from '../../runtime/reason.ts';
 import type { QueryAnswer, QueryName, QueryParams } from '../model/queries.ts';
 import { TraceConnection } from './connection.ts';
@@ -7,19 +7,24 @@ import { checkAnswer } from './answer-form.ts';
 import { damaged, refusalOf } from './refusal.ts';
 import { runStatus } from './status.ts';
 
-/** How long a connection to a cut-off recording is kept when nobody asks. */
+/** How long an idle connection to a truncated trace stays open. */
 const IDLE_MS = 1_000;
 
 export interface OpenTrace {
   readonly file: string;
-  /** @throws when the trace is damaged where the answer lies */
+  /**
+   * Runs a query.
+   *
+   * @throws If the part of the trace that the query reads is corrupt.
+   */
   query<Q extends QueryName>(name: Q, params: QueryParams<Q>): QueryAnswer<Q>;
   close(): void;
 }
 
 /**
- * Opens a trace file, be it complete, still being recorded, or cut off.
- * @throws TraceRefused with a sentence that names file and remedy
+ * Opens a trace file, whether it is complete, still being recorded, or truncated.
+ *
+ * @throws TraceRefused with a message that names the file and says what to do.
  */
 export function openTrace(file: string, options: { foreign?: boolean } = {}): OpenTrace {
   return new TraceReader(file, options.foreign ?? false);
@@ -43,14 +48,14 @@ class TraceReader implements OpenTrace {
     const connection = (this.#connection ??= new TraceConnection(this.file, { foreign: this.#foreign }));
     const { database } = connection;
     try {
-      // One transaction, so that an answer put together from several statements shows one moment of the recording.
+      // Use one transaction, so that a result built from several statements sees a consistent snapshot.
       const answer = database.transaction(() => answers[name](connection, params))();
       if (this.#foreign) checkAnswer(answer);
       return answer;
     } catch (error) {
       const code = error instanceof Error && 'code' in error ? String(error.code) : '';
       if (code.startsWith('SQLITE_CORRUPT') || code === 'SQLITE_NOTADB') throw refusalOf(error, this.file);
-      // What is of another form than a recorder writes it fails somewhere in the middle of the work, and that place says nothing.
+      // Malformed data causes these errors deep inside a query, where the message would not help the user.
       if (error instanceof TypeError || error instanceof RangeError || error instanceof SyntaxError)
         throw Object.assign(damaged(this.file, `what "${name}" asks for is not of a trace's form`), {
           cause: error,
@@ -69,8 +74,9 @@ class TraceReader implements OpenTrace {
   }
 
   /**
-   * A recorder that closes its trace must be alone with it, so a file that may still be written is not held open. Only one
-   * that was cut off is kept for a while: opening it means reading through its write-ahead log.
+   * Closes the connection if the file may still be written, because a recorder needs exclusive access to
+   * close its trace. A truncated trace stays open briefly, because reopening it means reading its write-ahead
+   * log.
    */
   #letGo(): void {
     const connection = this.#connection;

@@ -1,15 +1,25 @@
-/** Decides whether a file is a trace that can be shown. Files come from anywhere, so nothing in them is believed. */
+/**
+ * Checks whether a file is a readable trace, and builds the error if it is not. All files are treated as
+ * untrusted.
+ */
 import { closeSync, fstatSync, openSync, readSync, statSync, type Stats } from 'node:fs';
 import { TraceRefused } from './trace-refused.ts';
 import { reasonOf } from '../../runtime/reason.ts';
 import { APPLICATION_ID, SCHEMA_VERSION } from '../schema.ts';
 
 const MAGIC = 'SQLite format 3\0';
-/** A rollback journal begins with it, and ends with it where it names a super-journal (`readSuperJournal` of SQLite's pager). */
+/**
+ * The magic number at the start of a rollback journal. It also appears at the end if the journal names a
+ * super-journal (see `readSuperJournal` in SQLite's pager).
+ */
 const JOURNAL_MAGIC = 'd9d505f920a163d7';
 export const CHOOSE = 'Choose a trace that Quorum Lab recorded (its name ends in .qlab)';
 
-/** @throws TraceRefused when what can be seen without SQLite rules the file out */
+/**
+ * Checks a file's header and size without using SQLite.
+ *
+ * @throws TraceRefused if the file cannot be a trace.
+ */
 export function checkBytes(file: string): void {
   const size = sizeOf(file);
   if (size === 0) throw new TraceRefused(`${file} is empty. ${CHOOSE}, or copy it again.`);
@@ -26,7 +36,7 @@ export function checkBytes(file: string): void {
       `${file}-journal names other files, as the journal of a trace never does. Remove it, and open the trace again.`,
     );
   }
-  // What is missing stands in the log, or was still to be written.
+  // A short file is fine if the missing pages are in the write-ahead log or a write was interrupted.
   const walBytes = statSync(`${file}-wal`, { throwIfNoEntry: false })?.size ?? 0;
   if (walBytes === 0 && !isInterrupted && size < pages * pageBytes) {
     throw new TraceRefused(
@@ -35,20 +45,24 @@ export function checkBytes(file: string): void {
   }
 }
 
-/** Whether the last write to the file never came to its end: the journal beside it holds what stood there before. */
+/** True if the last write to the file was interrupted, leaving a rollback journal. */
 function wasInterrupted(file: string): boolean {
   const journal = statSync(`${file}-journal`, { throwIfNoEntry: false });
   return journal?.isFile() === true && journal.size > 0;
 }
 
-/** SQLite would remove them, and they may be anybody's. */
+/**
+ * True if the journal names a super-journal. SQLite would delete that file, which could be any file on the
+ * system.
+ */
 function namesOtherFiles(journal: string): boolean {
   const end = Buffer.alloc(JOURNAL_MAGIC.length / 2);
   let fd: number;
   try {
     fd = openSync(journal, 'r');
   } catch {
-    // It has just gone, with the write that it was for; or SQLite may not read it either, and will say so.
+    // Either the write has just finished and removed the journal, or SQLite cannot read it either and will
+    // report that.
     return false;
   }
   try {
@@ -60,12 +74,12 @@ function namesOtherFiles(journal: string): boolean {
 }
 
 /**
- * By its head: a trace that only a migration makes readable. One whose last write was interrupted may be another: that write may have been the
- * migration. Of a file that cannot be read somebody else will say why.
+ * True if the file header shows that the trace needs migration. Also true after an interrupted write, which
+ * may have been a migration. Returns false for an unreadable file, because opening it will report the error.
  */
 export function isOfEarlierVersion(file: string): boolean {
   try {
-    // A pipe would be waited for.
+    // Reading from a pipe would block.
     if (!statSync(file).isFile()) return false;
     const head = readHead(file);
     const version = head.readUInt32BE(60);
@@ -88,13 +102,13 @@ export function recordedByEarlier(file: string): TraceRefused {
   );
 }
 
-/** SQLite repeats the statement that it could not read, whatever its length. */
+/** Truncates an error message, because SQLite quotes the failing statement in full. */
 function shortened(text: string): string {
   const line = text.replaceAll(/\s+/g, ' ');
   return line.length > 160 ? `${line.slice(0, 160)}…` : line;
 }
 
-/** Puts an error met while opening into a sentence for the user. */
+/** Converts an error from opening a trace into a user-facing message. */
 export function refusalOf(error: unknown, file: string): TraceRefused {
   if (error instanceof TraceRefused) return error;
   const code = error instanceof Error && 'code' in error ? String(error.code) : '';
@@ -120,13 +134,13 @@ function sizeOf(file: string): number {
   try {
     stats = statSync(file, { throwIfNoEntry: false });
   } catch (error) {
-    // A link to itself, or a folder on the way that may not be entered.
+    // The path has a symlink loop or a folder that is not accessible.
     throw refusalOf(error, file);
   }
   if (stats === undefined)
     throw new TraceRefused(`There is no file ${file}. Check its path, or choose another trace.`);
   if (stats.isDirectory()) throw new TraceRefused(`${file} is a folder, not a trace. ${CHOOSE}.`);
-  // Neither is ever opened: a pipe would wait for its other end, and a device has none.
+  // Never open these: a pipe would block, and a device may have no end.
   if (!stats.isFile()) throw new TraceRefused(`${file} is a pipe or a device, not a trace. ${CHOOSE}.`);
   return stats.size;
 }

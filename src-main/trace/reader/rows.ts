@@ -1,4 +1,4 @@
-/** From rows of a trace to the model's types. */
+/** Reads rows from a trace and converts them to the model's types. */
 import type { NodeId } from '../../consensus/replica.ts';
 import { EVENT_KINDS } from '../model/events.ts';
 import type { EventKind, Nanoseconds, TraceEvent } from '../model/events.ts';
@@ -7,7 +7,7 @@ import { STATE_KINDS, revive } from '../model/reducer.ts';
 import type { ClusterState } from '../model/state.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 
-/** A place in the order of a trace. */
+/** A position in the total order of a trace's events. */
 export interface Position {
   atNs: Nanoseconds;
   source: string;
@@ -16,7 +16,7 @@ export interface Position {
 }
 
 export const EVENT_COLUMNS = 'source, incarnation, seq, at_ns, step, cause, body';
-/** Serves from the index by time; events of one moment are sorted among themselves. */
+/** Sorts events in trace order. It uses the time index, so only events with equal timestamps need sorting. */
 export const IN_ORDER = 'ORDER BY at_ns, source, incarnation, seq';
 export const IN_REVERSE = 'ORDER BY at_ns DESC, source DESC, incarnation DESC, seq DESC';
 
@@ -32,7 +32,11 @@ export interface EventRow {
 
 const KINDS: ReadonlySet<unknown> = new Set(EVENT_KINDS);
 
-/** @throws when the row does not hold an event of a kind that this lab knows */
+/**
+ * Converts a row to an event.
+ *
+ * @throws If the row does not contain an event of a known kind.
+ */
 export function eventOf(row: EventRow): TraceEvent {
   const { source, incarnation, seq, at_ns: atNs, step, cause } = row;
   const event = parsed(row.body);
@@ -56,7 +60,7 @@ function parsed(text: string): unknown {
 
 const STATE_KIND_LIST = [...STATE_KINDS].map((kind) => `'${kind}'`).join(', ');
 
-/** Events that change the state, behind `after` up to and including `toNs`, in order. */
+/** Yields the state-changing events after `after`, up to and including `toNs`, in order. */
 export function* readStateEvents(
   database: SqliteDatabase,
   after: Position,
@@ -72,7 +76,7 @@ export function* readStateEvents(
   for (const row of rows) yield eventOf(row as EventRow);
 }
 
-/** Every event, in order; of a trace of any length only a row at a time is held. */
+/** Yields every event in order, holding only one row in memory at a time. */
 export function* readAllEvents(database: SqliteDatabase): Generator<TraceEvent> {
   const rows = database
     .prepare(`SELECT ${EVENT_COLUMNS} FROM event INDEXED BY event_by_time ${IN_ORDER}`)
@@ -80,7 +84,7 @@ export function* readAllEvents(database: SqliteDatabase): Generator<TraceEvent> 
   for (const row of rows) yield eventOf(row as EventRow);
 }
 
-/** Every event of these kinds, in order. */
+/** Yields the events of the given kinds, in order. */
 export function* readEventsOfKinds(
   database: SqliteDatabase,
   kinds: ReadonlySet<EventKind>,
@@ -97,7 +101,7 @@ export function* readEventsOfKinds(
   for (const row of rows) yield eventOf(row as EventRow);
 }
 
-/** Elections in their order. */
+/** Reads up to `limit` elections, in order. */
 export function readElections(database: SqliteDatabase, limit: number): ElectionRow[] {
   const rows = database
     .prepare(
@@ -115,7 +119,7 @@ export function readElections(database: SqliteDatabase, limit: number): Election
   }));
 }
 
-/** Stretches without a leader that could commit, in their order. */
+/** Reads up to `limit` leaderless periods, in order. */
 export function readLeaderless(database: SqliteDatabase, limit: number): LeaderlessRow[] {
   return database
     .prepare(
@@ -125,7 +129,7 @@ export function readLeaderless(database: SqliteDatabase, limit: number): Leaderl
     .all(limit) as LeaderlessRow[];
 }
 
-/** The newest keyframe not after `atNs`, and the event behind which it stands. */
+/** Reads the latest keyframe at or before `atNs`, with the position of the last event that it includes. */
 export function readKeyframe(
   database: SqliteDatabase,
   atNs: Nanoseconds,

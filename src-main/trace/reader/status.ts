@@ -1,11 +1,13 @@
-/** Says whether a trace is complete, being recorded, or cut off. */
+/** Determines whether a trace is complete, still being recorded, or truncated. */
 import type { TraceStatus } from '../model/queries.ts';
 import { recorderAlive } from '../../runtime/liveness.ts';
 import type { TraceConnection } from './connection.ts';
 
 export const CUT_OFF = 'cut off: its recorder ended without closing it';
 
-/** A recording whose recorder is no more was cut off, whatever the file says. */
+/**
+ * Returns a trace's status. If the file says `recording` but its recorder has exited, the trace is truncated.
+ */
 export function runStatus(connection: TraceConnection): { status: TraceStatus; reason: string | null } {
   const row = connection
     .statement('SELECT status, status_reason, recorder_pid, recorder_token FROM run')
