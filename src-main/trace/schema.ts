@@ -304,7 +304,8 @@ export function objectsOf(statements: readonly string[]): Map<string, string> {
   const objects = new Map<string, string>();
   for (const statement of statements) {
     const name = /^CREATE (?:UNIQUE )?(?:TABLE|INDEX) (\w+)/.exec(statement)?.[1];
-    if (name === undefined) throw new Error(`a schema statement names nothing: ${statement}`);
+    if (name === undefined)
+      throw new Error(`a schema statement does not create a named table or index: ${statement}`);
     objects.set(name, statement);
   }
   return objects;

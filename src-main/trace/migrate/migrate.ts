@@ -42,10 +42,10 @@ export function schemaOf(version: number): ReadonlyMap<string, string> | undefin
  */
 export function migrate(database: SqliteDatabase): boolean {
   if (database.pragma('application_id', { simple: true }) !== APPLICATION_ID)
-    throw new Error('this is no trace');
+    throw new Error('the file is not a trace');
   const version = Number(database.pragma('user_version', { simple: true }));
   if (version === SCHEMA_VERSION) return false;
-  if (schemaOf(version) === undefined) throw new Error(`there is no trace version ${version}`);
+  if (schemaOf(version) === undefined) throw new Error(`unknown trace version ${version}`);
   database
     .transaction(() => {
       for (const step of MIGRATIONS.get(version) ?? []) step(database);

@@ -20,14 +20,14 @@ export function checkAnswer(answer: unknown): void {
   let values = 0;
   let chars = 0;
   const look = (value: unknown, depth: number, inWords = false): void => {
-    if (++values > VALUES_MAX) throw new Error('the answer has too many values to be shown');
+    if (++values > VALUES_MAX) throw new Error('the result has too many values to display');
     if (typeof value === 'string') {
       chars += value.length;
-      if (chars > TEXT_CHARS_MAX) throw new Error('the answer is too long to be shown');
+      if (chars > TEXT_CHARS_MAX) throw new Error('the result is too large to display');
     } else if (typeof value === 'number') {
-      if (!Number.isFinite(value)) throw new TypeError('no number');
+      if (!Number.isFinite(value)) throw new TypeError('a number is not finite');
     } else if (typeof value === 'bigint' || ArrayBuffer.isView(value)) {
-      throw new TypeError('a value of a type that no trace holds');
+      throw new TypeError('a value has a type that traces do not use');
     } else if (typeof value === 'object' && value !== null) {
       if (depth > DEPTH_MAX) throw new TypeError('nested too deeply');
       if (Array.isArray(value)) for (const item of value) look(item, depth + 1, inWords);
@@ -39,7 +39,7 @@ export function checkAnswer(answer: unknown): void {
     const values = Array.isArray(value) ? value : [value];
     const isFigure = FIGURE.test(name) && !(inWords && name === 'step');
     if (isFigure && values.some((one) => typeof one === 'string' || typeof one === 'boolean'))
-      throw new TypeError(`${name} is no number`);
+      throw new TypeError(`${name} is not a number`);
     look(value, depth, inWords || name === WORDS);
   };
   look(answer, 0);

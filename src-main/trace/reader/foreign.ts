@@ -97,7 +97,7 @@ export function oversized(
     .get() as Record<string, number | null> | undefined;
   for (const [column, length] of Object.entries(row ?? {})) {
     if ((length ?? 0) > VALUE_BYTES_MAX)
-      return `a value of ${name}.${column} is ${Math.round((length ?? 0) / 2 ** 20)} MiB long`;
+      return `a value in ${name}.${column} is too large (${Math.round((length ?? 0) / 2 ** 20)} MiB)`;
   }
   return undefined;
 }
@@ -115,19 +115,23 @@ function checkRun(database: SqliteDatabase, file: string): void {
     .get() as Record<string, number | null>;
   for (const [column, length] of Object.entries(lengths)) {
     if ((length ?? 0) > RUN_VALUE_BYTES_MAX)
-      throw damaged(file, `a value of run.${column} is ${Math.round((length ?? 0) / 2 ** 20)} MiB long`);
+      throw damaged(
+        file,
+        `the value in run.${column} is too large (${Math.round((length ?? 0) / 2 ** 20)} MiB)`,
+      );
   }
   const run = database.prepare('SELECT * FROM run').get() as Record<string, unknown>;
   for (const column of ['title', 'protocol', 'profile', 'started_at']) {
     const value = run[column];
     if (typeof value !== 'string' || value.length > 1_000)
-      throw damaged(file, `run.${column} is no text of a trace`);
+      throw damaged(file, `run.${column} is not a valid string`);
   }
-  if (Number.isNaN(Date.parse(String(run['started_at'])))) throw damaged(file, 'run.started_at is no time');
+  if (Number.isNaN(Date.parse(String(run['started_at']))))
+    throw damaged(file, 'run.started_at is not a valid time');
   for (const column of ['seed', 'duration_ns', 'events', 'messages', 'operations', 'gaps']) {
     const value = run[column];
     if (typeof value !== 'number' || !Number.isSafeInteger(value) || value < 0)
-      throw damaged(file, `run.${column} is no count`);
+      throw damaged(file, `run.${column} is not a non-negative integer`);
   }
   checkJson(file, run);
 }
@@ -136,14 +140,14 @@ function checkJson(file: string, run: Record<string, unknown>): void {
   for (const column of ['options', 'versions', 'machine']) {
     const value = parsed(run[column]);
     if (typeof value !== 'object' || value === null || Array.isArray(value) || depthOf(value) > 8)
-      throw damaged(file, `run.${column} is no JSON object of a trace`);
+      throw damaged(file, `run.${column} is not a valid JSON object`);
   }
   const nodes = parsed(run['nodes']);
   const areNodes =
     Array.isArray(nodes) &&
     nodes.length <= 1_000 &&
     nodes.every((node) => typeof node === 'string' && node.length <= 64);
-  if (!areNodes) throw damaged(file, 'run.nodes is no list of nodes');
+  if (!areNodes) throw damaged(file, 'run.nodes is not a list of nodes');
 }
 
 /** Returns the nesting depth of a value, up to a maximum of ten. */

@@ -30,7 +30,7 @@ function answer(trace: OpenTrace | undefined, message: Extract<ToReader, { kind:
   const { id, query, params } = message;
   try {
     if (trace === undefined) throw new Error('the reader has no trace open');
-    if (!Object.hasOwn(answers, query)) throw new Error(`a trace cannot be asked for "${String(query)}"`);
+    if (!Object.hasOwn(answers, query)) throw new Error(`unknown trace query "${String(query)}"`);
     const found = trace.query<QueryName>(query, params as QueryParams<QueryName>);
     return { kind: 'answer', id, json: JSON.stringify(found) };
   } catch (error) {
@@ -57,7 +57,7 @@ process.on('message', (message: ToReader) => {
       say(answer(trace, message));
     } catch {
       // The result is too large or too deeply nested to send.
-      say({ kind: 'error', id, error: `the answer to "${query}" is too large to be shown.` });
+      say({ kind: 'error', id, error: `the result of the query "${query}" is too large to display.` });
     }
     idle = setTimeout(tidyUp, IDLE_MS).unref();
   }

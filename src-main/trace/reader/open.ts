@@ -57,11 +57,11 @@ class TraceReader implements OpenTrace {
       if (code.startsWith('SQLITE_CORRUPT') || code === 'SQLITE_NOTADB') throw refusalOf(error, this.file);
       // Malformed data causes these errors deep inside a query, where the message would not help the user.
       if (error instanceof TypeError || error instanceof RangeError || error instanceof SyntaxError)
-        throw Object.assign(damaged(this.file, `what "${name}" asks for is not of a trace's form`), {
+        throw Object.assign(damaged(this.file, `the data for the query "${name}" is malformed`), {
           cause: error,
         });
       const why = reasonOf(error).replace(/\.$/, '');
-      throw new Error(`${this.file} cannot answer "${name}": ${why}.`, { cause: error });
+      throw new Error(`The query "${name}" failed on ${this.file}: ${why}.`, { cause: error });
     } finally {
       this.#letGo();
     }

@@ -13,7 +13,7 @@ const MAGIC = 'SQLite format 3\0';
  * super-journal (see `readSuperJournal` in SQLite's pager).
  */
 const JOURNAL_MAGIC = 'd9d505f920a163d7';
-export const CHOOSE = 'Choose a trace that Quorum Lab recorded (its name ends in .qlab)';
+export const CHOOSE = 'Choose a .qlab file recorded by Quorum Lab';
 
 /**
  * Checks a file's header and size without using SQLite.
@@ -25,7 +25,7 @@ export function checkBytes(file: string): void {
   if (size === 0) throw new TraceRefused(`${file} is empty. ${CHOOSE}, or copy it again.`);
   const head = readHead(file);
   if (head.toString('latin1', 0, MAGIC.length) !== MAGIC) {
-    throw new TraceRefused(`${file} is not a trace: it is no SQLite file. ${CHOOSE}.`);
+    throw new TraceRefused(`${file} is not a trace: it is not an SQLite file. ${CHOOSE}.`);
   }
   const pages = head.readUInt32BE(28);
   const stored = head.readUInt16BE(16);
@@ -33,14 +33,14 @@ export function checkBytes(file: string): void {
   const isInterrupted = wasInterrupted(file);
   if (isInterrupted && namesOtherFiles(`${file}-journal`)) {
     throw new TraceRefused(
-      `${file}-journal names other files, as the journal of a trace never does. Remove it, and open the trace again.`,
+      `${file}-journal refers to other files, which a trace's journal never does. Remove it and open the trace again.`,
     );
   }
   // A short file is fine if the missing pages are in the write-ahead log or a write was interrupted.
   const walBytes = statSync(`${file}-wal`, { throwIfNoEntry: false })?.size ?? 0;
   if (walBytes === 0 && !isInterrupted && size < pages * pageBytes) {
     throw new TraceRefused(
-      `${file} is cut short: it has ${size} of ${pages * pageBytes} bytes. Copy it again from where it came.`,
+      `${file} is incomplete: it has ${size} of ${pages * pageBytes} bytes. Copy it again from its source.`,
     );
   }
 }
@@ -92,13 +92,13 @@ export function isOfEarlierVersion(file: string): boolean {
 
 export function damaged(file: string, what: string): TraceRefused {
   return new TraceRefused(
-    `${file} is damaged: ${shortened(what)}. Copy it again from where it came, or record the run anew.`,
+    `${file} is damaged: ${shortened(what)}. Copy it again from its source, or record the run again.`,
   );
 }
 
 export function recordedByEarlier(file: string): TraceRefused {
   return new TraceRefused(
-    `${file} is being recorded by an earlier Quorum Lab. Open it once the run is over.`,
+    `${file} is being recorded by an earlier version of Quorum Lab. Open it after the run has ended.`,
   );
 }
 
@@ -115,7 +115,7 @@ export function refusalOf(error: unknown, file: string): TraceRefused {
   const message = reasonOf(error);
   if (code === 'EACCES' || code === 'EPERM') {
     return new TraceRefused(
-      `${file} may not be read by this user. Mend its permissions, or copy it to a folder of yours.`,
+      `You do not have permission to read ${file}. Fix its permissions, or copy it to one of your own folders.`,
     );
   }
   if (code.startsWith('SQLITE_BUSY')) {
@@ -125,7 +125,7 @@ export function refusalOf(error: unknown, file: string): TraceRefused {
   }
   if (code.startsWith('SQLITE_CORRUPT') || code === 'SQLITE_NOTADB') return damaged(file, message);
   return new TraceRefused(
-    `${file} cannot be opened: ${shortened(message)}. Copy it to a folder of yours and open it there.`,
+    `Cannot open ${file}: ${shortened(message)}. Copy it to one of your own folders and open it there.`,
   );
 }
 
@@ -138,7 +138,7 @@ function sizeOf(file: string): number {
     throw refusalOf(error, file);
   }
   if (stats === undefined)
-    throw new TraceRefused(`There is no file ${file}. Check its path, or choose another trace.`);
+    throw new TraceRefused(`${file} does not exist. Check the path, or choose another trace.`);
   if (stats.isDirectory()) throw new TraceRefused(`${file} is a folder, not a trace. ${CHOOSE}.`);
   // Never open these: a pipe would block, and a device may have no end.
   if (!stats.isFile()) throw new TraceRefused(`${file} is a pipe or a device, not a trace. ${CHOOSE}.`);

@@ -41,9 +41,7 @@ export function eventOf(row: EventRow): TraceEvent {
   const { source, incarnation, seq, at_ns: atNs, step, cause } = row;
   const event = parsed(row.body);
   if (typeof event !== 'object' || event === null || !('kind' in event) || !KINDS.has(event.kind)) {
-    throw new Error(
-      `event ${source}/${incarnation}/${seq} is damaged; copy the trace again from where it came`,
-    );
+    throw new Error(`event ${source}/${incarnation}/${seq} is damaged; copy the trace again from its source`);
   }
   Object.assign(event, { source, incarnation, seq, atNs, step });
   if (cause !== null) Object.assign(event, { cause });

@@ -3,7 +3,7 @@ import type { TraceStatus } from '../model/queries.ts';
 import { recorderAlive } from '../../runtime/liveness.ts';
 import type { TraceConnection } from './connection.ts';
 
-export const CUT_OFF = 'cut off: its recorder ended without closing it';
+export const CUT_OFF = 'the recorder exited without closing the trace';
 
 /**
  * Returns a trace's status. If the file says `recording` but its recorder has exited, the trace is truncated.
