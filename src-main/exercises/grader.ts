@@ -11,10 +11,15 @@ import { Attempt } from './attempt.ts';
 import { Culprit } from './culprit.ts';
 import type { Exercise } from './exercise.ts';
 import { Help } from './help.ts';
-import type { InPanel, Moment } from './moments.ts';
+import type { InPanel, Moment, Wanted } from './moments.ts';
 import type { Graded, GradedObjective, OfferAnswer } from './model/graded.ts';
 import { Questions } from './questions.ts';
-import { awaitedWords, panelWords, standingWords } from './reasons.ts';
+import {
+  describeClusterStatus,
+  describeExerciseCondition,
+  describeNextMoment,
+  describePanelAction,
+} from './reasons.ts';
 import { offersNow } from './tools.ts';
 
 type Operator = Extract<TraceEvent, { kind: 'operator' }>;
@@ -159,11 +164,11 @@ export class Grader {
     const objective = this.#exercise.objectives[place];
     const moment = this.#moment;
     if (objective === undefined || moment === undefined) return '';
-    const looksFor = panelWords(moment);
+    const looksFor = describePanelAction(moment);
     if (looksFor !== undefined) return `${this.#lapse} ${looksFor}`.trim();
     const miss = objective.misses.find(({ when }) => this.#attempt.holds(when, this.#since));
-    const next = awaitedWords(moment, this.#exercise, this.#attempt.named);
-    const stands = miss?.say ?? standingWords(this.#attempt.state, this.#exercise);
+    const next = describeNextMoment(moment, this.#exercise, this.#attempt.named);
+    const stands = miss?.say ?? describeClusterStatus(this.#attempt.state, this.#exercise);
     return [this.#lapse, next, stands].filter((part) => part !== '').join(' ');
   }
 
@@ -182,6 +187,12 @@ export class Grader {
   get #offers(): Exercise['offers'] {
     const objective = this.#exercise.objectives[this.#met.length]?.id;
     return { ...offersNow(this.#exercise, { isReady: true, objective }), ...this.#exercise.offers };
+  }
+
+  #describe(condition: Wanted | undefined): string {
+    return condition === undefined
+      ? ''
+      : describeExerciseCondition(condition, this.#exercise, this.#attempt.named);
   }
 
   get #isOpen(): boolean {

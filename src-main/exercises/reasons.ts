@@ -1,104 +1,137 @@
-/** Why an objective is not met yet: what comes next, and how things stand. Pure. */
+/** Builds the status text of an unmet objective: what comes next, and the current state of the cluster. */
 import type { NodeId } from '../consensus/replica.ts';
+import { describeCondition, describeTarget, describeWait } from '../scenarios/language/describe-condition.ts';
 import { countHeld } from '../trace/model/held.ts';
+import { wordsOf } from '../trace/model/protocols.ts';
 import type { ClusterState } from '../trace/model/state.ts';
 import type { Exercise } from './exercise.ts';
 import { IN_PANEL, type Act, type InPanel, type Moment, type OfferStanding, type Wanted } from './moments.ts';
 
-/** With the node that is meant, or without one. */
-const ACTS_IN_WORDS: Readonly<Record<Act, readonly [one: (node: string) => string, any: string]>> = {
+/** The instruction for each action, for a specific node and for any node. */
+const ACTION_INSTRUCTIONS: Readonly<Record<Act, readonly [one: (node: string) => string, any: string]>> = {
   kill: [(node) => `kill ${node}`, 'kill a node'],
-  restart: [(node) => `start ${node} again (“Restart”)`, 'start a dead node again (“Restart”)'],
+  restart: [(node) => `restart ${node}`, 'restart a node that is down'],
   pause: [(node) => `pause ${node}`, 'pause a node'],
-  resume: [(node) => `let ${node} go on`, 'let a paused node go on'],
-  partition: [() => 'make the cut', 'make the cut'],
-  heal: [(node) => `heal ${node} (“Heal all”)`, 'heal what is broken (“Heal all”)'],
-  release: [(node) => `deliver a message held before ${node}`, 'press “Deliver” at one of the held messages'],
+  resume: [(node) => `resume ${node}`, 'resume a paused node'],
+  partition: [(node) => `isolate ${node}`, 'create the partition'],
+  heal: [(node) => `click “Heal all” to heal ${node}`, 'click “Heal all”'],
+  release: [(node) => `deliver a message held for ${node}`, 'click “Deliver” on one of the held messages'],
   campaign: [
-    (node) => `select ${node} and press “Time out”, so that it stands for election`,
-    'select a node and press “Time out”, so that it stands for election',
+    (node) => `select ${node} and click “Time out” to start an election`,
+    'select a node and click “Time out” to start an election',
   ],
-  transfer: [(node) => `let ${node} take over`, 'let another node take over'],
+  transfer: [(node) => `transfer leadership to ${node}`, 'transfer leadership to another node'],
   workload: [(node) => `change the workload of ${node}`, 'change the workload'],
   add: [(node) => `add ${node}`, 'add a node'],
   remove: [(node) => `remove ${node}`, 'remove a node'],
   promote: [
-    (node) => `make ${node} a voter (select it, “Promote”)`,
-    'make a learner a voter (select it, “Promote”)',
+    (node) => `select ${node} and click “Promote” to make it a voter`,
+    'select a learner and click “Promote” to make it a voter',
   ],
   replace: [
-    (node) => `replace the disk of ${node} (select it, “Replace the disk”)`,
-    'replace a disk (select its node, “Replace the disk”)',
+    (node) => `select ${node} and click “Replace the disk”`,
+    'select a node and click “Replace the disk”',
   ],
-  'lying-disk': [(node) => `let the disk of ${node} lie about syncs`, 'let a disk lie about syncs'],
+  'lying-disk': [(node) => `make the disk of ${node} lie about fsync`, 'make a disk lie about fsync'],
 };
 
-const PANEL_IN_WORDS: Readonly<Record<InPanel, string>> = {
-  point: 'Next: select the event, and press “This is it”.',
+const PANEL_INSTRUCTIONS: Readonly<Record<InPanel, string>> = {
+  point: 'Next: select the event, then click Submit.',
   answer: 'Next: answer the question.',
 };
 
-/** What is looked for, and not brought about: how things stand says nothing of it. */
-export function panelWords({ did }: Moment): string | undefined {
-  const asked = IN_PANEL.find((one) => one === did);
-  return asked && PANEL_IN_WORDS[asked];
+/** Returns the instruction for a moment that is completed in the exercise panel, or undefined for any other moment. */
+export function describePanelAction({ did }: Moment): string | undefined {
+  const action = IN_PANEL.find((one) => one === did);
+  return action && PANEL_INSTRUCTIONS[action];
 }
 
-export function awaitedWords(
+/** Says what the student has to do or wait for: `Next: kill the leader.`, `Waiting for round 8.` */
+export function describeNextMoment(
   { did, when, none, for: forMs }: Moment,
-  { offers }: Pick<Exercise, 'offers'>,
+  exercise: Pick<Exercise, 'offers'>,
   named: ReadonlyMap<string, NodeId>,
 ): string {
-  const lasting = forMs === undefined ? '' : ` for ${forMs / 1000} s`;
-  const said = (sentence: string): string =>
-    sentence.replace(/\$[a-z0-9-]+/g, (name) => named.get(name) ?? name);
-  if (when !== undefined)
-    return `Still to come: ${offerWords(when, offers) ?? `“${said(when.sentence)}”`}${lasting}.`;
-  if (none !== undefined)
-    return `Next: wait${lasting}. In that time this must not happen: ${said(none.sentence)}.`;
-  if (typeof did === 'string') {
-    const offer = offers[did];
-    return `Next: ${offer === undefined ? ACTS_IN_WORDS[did as Act][1] : `press “${offer.label}”`}.`;
+  const duration = forMs === undefined ? '' : ` for ${forMs / 1000} s`;
+  if (when !== undefined) {
+    const awaited =
+      when.kind === 'term' && forMs === undefined
+        ? describeWait(when, (alias) => named.get(alias))
+        : `until ${describeExerciseCondition(when, exercise, named)}${duration}`;
+    return `Waiting ${awaited}.`;
   }
-  const [act, who = ''] = Object.entries(did ?? {})[0] ?? [];
-  const node = who === 'leader' ? 'the leader' : who === 'follower' ? 'a follower' : who;
-  return `Next: ${ACTS_IN_WORDS[act as Act][0](node)}.`;
+  if (none !== undefined)
+    return `Next: wait${duration}. The wait starts again if ${describeExerciseCondition(none, exercise, named)}.`;
+  if (typeof did === 'string') {
+    const offer = exercise.offers[did];
+    return `Next: ${offer === undefined ? ACTION_INSTRUCTIONS[did as Act][1] : `click “${offer.label}”`}.`;
+  }
+  const [action, target = ''] = Object.entries(did ?? {})[0] ?? [];
+  return `Next: ${ACTION_INSTRUCTIONS[action as Act][0](describeTarget(target))}.`;
 }
 
-const ANSWERED: Readonly<Record<OfferStanding, string>> = {
-  open: 'has no answer',
-  acknowledged: 'is answered: ok',
+const OFFER_STATUS_TEXT: Readonly<Record<OfferStanding, string>> = {
+  open: 'is in flight',
+  acknowledged: 'is acknowledged',
   failed: 'fails',
 };
 
-/** What becomes of what a button asked for, by what the button says; undefined for any other condition. */
-function offerWords(when: Wanted, offers: Exercise['offers']): string | undefined {
-  if (when.kind !== 'offer' && when.kind !== 'offer-gives') return undefined;
-  const label = `“${offers[when.offer]?.label ?? when.offer}”`;
-  return when.kind === 'offer'
-    ? `${label} ${ANSWERED[when.standing]}`
-    : `${label} is answered: ${when.value}`;
+/**
+ * Describes an exercise condition as a clause for students. Buttons are referred to by their labels.
+ *
+ * @param named The node aliases that the attempt has bound so far.
+ */
+export function describeExerciseCondition(
+  condition: Wanted,
+  { offers }: Pick<Exercise, 'offers'>,
+  named: ReadonlyMap<string, NodeId>,
+): string {
+  const lookup = (alias: string): NodeId | undefined => named.get(alias);
+  const label = (offer: string): string => `“${offers[offer]?.label ?? offer}”`;
+  switch (condition.kind) {
+    case 'offer':
+      return `${label(condition.offer)} ${OFFER_STATUS_TEXT[condition.standing]}`;
+    case 'offer-gives':
+      return `${label(condition.offer)} returns ${condition.value}`;
+    case 'unanswered':
+      return 'clients get no reply';
+    case 'refused-for-log':
+      return `${describeTarget(condition.node, lookup)} is denied a vote because its log is behind`;
+    case 'split-vote':
+      return 'the vote is split';
+    case 'refuses-to-start':
+      return `${describeTarget(condition.node, lookup)} refuses to start`;
+    case 'planted':
+      return `the planted bug is ${condition.bug}`;
+    default:
+      return describeCondition(condition, lookup);
+  }
 }
 
-/** `Now n1 leads term 1; n3 is down; 2 messages are held.` */
-export function standingWords({ nodes }: Pick<ClusterState, 'nodes'>): string {
+/** Summarizes the cluster: `Currently n1 is the leader in term 1; n3 is down; 2 messages are held.` */
+export function describeClusterStatus(
+  { nodes }: Pick<ClusterState, 'nodes'>,
+  { setup }: Pick<Exercise, 'setup'>,
+): string {
+  // The setup is validated but kept in its raw form.
+  const { protocol = 'raft' } = (setup?.cluster ?? {}) as { protocol?: string };
   const leaders = nodes
     .filter(({ role, status }) => role === 'leader' && status === 'running')
-    .map(({ id, term }) => `${id} leads term ${term}`);
+    .map(({ id, term }) => `${id} is the leader in ${wordsOf(protocol).named(term)}`);
   const down = nodes
     .filter(({ status }) => ['killed', 'stopped', 'failed'].includes(status))
     .map(({ id }) => id);
-  const isLed = nodes.every(({ role }) => role !== 'proposer');
+  const usesLeader = nodes.every(({ role }) => role !== 'proposer');
   const held = nodes.reduce((sum, node) => sum + countHeld(node), 0);
   const parts = [
-    ...(leaders.length === 0 && isLed ? ['nobody leads'] : leaders),
-    ...(down.length === 0 ? [] : [`${enumerated(down)} ${down.length === 1 ? 'is' : 'are'} down`]),
+    ...(leaders.length === 0 && usesLeader ? ['there is no leader'] : leaders),
+    ...(down.length === 0 ? [] : [`${joinWithAnd(down)} ${down.length === 1 ? 'is' : 'are'} down`]),
     ...(held === 0 ? [] : [held === 1 ? '1 message is held' : `${held} messages are held`]),
   ];
-  return parts.length === 0 ? '' : `Now ${parts.join('; ')}.`;
+  return parts.length === 0 ? '' : `Currently ${parts.join('; ')}.`;
 }
 
-function enumerated(parts: readonly string[]): string {
+function joinWithAnd(parts: readonly string[]): string {
   const last = parts.at(-1) ?? '';
   return parts.length < 2 ? last : `${parts.slice(0, -1).join(', ')} and ${last}`;
 }

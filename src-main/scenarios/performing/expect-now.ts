@@ -5,6 +5,7 @@ import type { Nanoseconds } from '../../trace/model/events.ts';
 import { describeMembers } from '../../trace/model/members.ts';
 import type { NodeState } from '../../trace/model/state.ts';
 import { expectedWrites, IN_FLIGHT_MS, type ExpectedWrites } from '../expected-writes.ts';
+import { describeCondition } from '../language/describe-condition.ts';
 import type { Expectation } from '../language/expectation.ts';
 import type { Cast } from './cast.ts';
 import { committedConfiguration } from '../../control/committed.ts';
@@ -64,7 +65,7 @@ export class ExpectNow {
     if (that !== undefined) {
       const since = sinceNow(this.#live);
       const met = await this.#comes((seen) => this.#conditions.holds(that, since, seen), withinMs ?? SOON_MS);
-      return { text: that.sentence, met, measured: met ? 'true' : 'never became true' };
+      return { text: describeCondition(that), met, measured: met ? 'true' : 'never became true' };
     }
     throw new Error('This expectation can only be evaluated after the run.');
   }

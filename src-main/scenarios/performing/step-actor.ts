@@ -8,6 +8,7 @@ import type { Command, RecordedCommand, WantedChange } from '../../trace/model/c
 import type { FaultId } from '../../trace/model/events.ts';
 import type { Refused } from '../../trace/model/refused.ts';
 import type { Awaited } from '../language/condition.ts';
+import { describeWait } from '../language/describe-condition.ts';
 import type { Expectation } from '../language/expectation.ts';
 import type { NemesisPlan } from '../language/nemesis.ts';
 import { callIn, changesMembership, faultIn, type ScenarioStep, type WaitFor } from '../language/step.ts';
