@@ -1,4 +1,4 @@
-/** Whether a claim holds, by the figures that its experiments gave. */
+/** Computes a claim's verdict from the results of its experiments. */
 import type { ClaimFigure, ClaimReport, ClaimVerdict } from '../model/claim.ts';
 import type { TrialResult } from '../trials/trial.ts';
 import { partOf, type ClaimFile, type FigureForm } from './claim-file.ts';
@@ -9,7 +9,11 @@ interface Judged {
   readonly figures: readonly ClaimFigure[];
 }
 
-/** @param trialsOf by the names of the claim's experiments */
+/**
+ * Returns a claim's verdict and measured values.
+ *
+ * @param trialsOf The trials of each of the claim's experiments, keyed by name.
+ */
 export function judgeClaim(
   claimed: ClaimFile,
   trialsOf: ReadonlyMap<string, PartTrials>,
@@ -23,7 +27,10 @@ export function judgeClaim(
   return { ...verdictOf(judged, failure, claimed), measured: judged.flatMap(({ figures }) => figures) };
 }
 
-/** What a scenario expects on the way is part of the claim. A trial that was given up while it lasted is a figure, not a failure. */
+/**
+ * Returns a trial's failures, including unmet scenario expectations. A trial that timed out is a censored
+ * value, not a failure.
+ */
 function failuresOf({ failure, unmet, readings }: TrialResult): readonly string[] {
   const isOpen = Object.values(readings).some((reading) => typeof reading === 'object' && reading !== null);
   return failure === null || isOpen ? unmet : [failure];
@@ -56,7 +63,7 @@ function whatIsWrong({ text, at, value, unit, wanted }: ClaimFigure): string {
   return `${text}${at === '' ? '' : ` (${at})`}: ${measured}, not ${wanted ?? ''}`;
 }
 
-/** Three digits, and whole numbers whole. */
+/** Rounds to three significant digits, but keeps all digits before the decimal point. */
 function shortened(value: number): number {
   return Math.abs(value) >= 100 ? Math.round(value) : Number(value.toPrecision(3));
 }

@@ -1,4 +1,4 @@
-/** What came out of claims: a file beside the results that it was made of. */
+/** Reads and writes claim reports, which are stored next to the results they were computed from. */
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Engine } from '../../scenarios/judge.ts';
@@ -11,7 +11,9 @@ function fileIn(folder: string, id: string): string {
   return path.join(folder, `${id}.json`);
 }
 
-/** There whole or not at all. Traces are named as they lie in the folder, so that it may be moved. */
+/**
+ * Writes a report atomically. Trace paths are stored relative to the folder, so that the folder can be moved.
+ */
 export function writeReport(folder: string, report: ClaimReport): void {
   mkdirSync(folder, { recursive: true });
   const traces = report.traces.map((trace) => path.relative(folder, trace));
@@ -20,17 +22,17 @@ export function writeReport(folder: string, report: ClaimReport): void {
   renameSync(`${file}.new`, file);
 }
 
-/** undefined where there is none that can be read. */
+/** Returns a claim's report, or undefined if it is missing or unreadable. */
 export function readReport(folder: string, id: string): ClaimReport | undefined {
   const file = fileIn(folder, id);
   if (!existsSync(file)) return undefined;
   try {
-    // Written above, by us.
+    // The file was written by `writeReport`, so it is not validated.
     const report = JSON.parse(readFileSync(file, 'utf8')) as ClaimReport;
     return {
       ...report,
       traces: report.traces.map((trace) => path.join(folder, trace)),
-      // Earlier reports say less of noise, and name a command that has to be installed.
+      // Older reports have no noise data and use the old `lab` command.
       measured: report.measured.map((figure) => ({ ...figure, noise: figure.noise ?? null })),
       command: report.command.replace(/^lab (.*)/, (_, command: string) => commandText(command)),
     };
@@ -43,7 +45,12 @@ export function claimsRoot(experiments: string): string {
   return path.join(experiments, 'claims');
 }
 
-/** The newest report of every claim that comes with the lab; those that were never measured are unknown. @param experiments the folder of all results */
+/**
+ * Returns the latest report of every built-in claim. Claims that have never been measured have the verdict
+ * `unknown`.
+ *
+ * @param experiments The root folder of all results.
+ */
 export function claimReports(experiments: string): ListedClaim[] {
   const root = claimsRoot(experiments);
   const folders = existsSync(root) ? readdirSync(root).sort().reverse() : [];
@@ -52,7 +59,7 @@ export function claimReports(experiments: string): ListedClaim[] {
     const listed = { ...claim, comment, needsProcesses: needsProcesses(claimed) };
     for (const folder of folders) {
       const report = readReport(path.join(root, folder), claim.id);
-      // Its words are those of today.
+      // Older reports get the claim's current wording from `listed`.
       if (report === undefined) continue;
       const traceTitles = report.traces.map((trace) => titleOfTrace(claimed, trace));
       return { ...report, ...listed, traceTitles };
@@ -70,7 +77,10 @@ export function claimReports(experiments: string): ListedClaim[] {
   });
 }
 
-/** The experiment is left out where the claim has no other. `<claim>.<part>/traces/…` */
+/**
+ * Returns a title for a trace stored under `<claim>.<part>/traces/`. The experiment's name is included only
+ * if the claim has several.
+ */
 function titleOfTrace({ claim, parts }: ClaimFile, file: string): string {
   const trial = trialOfTrace(file);
   const name = path.basename(path.dirname(path.dirname(file))).slice(claim.id.length + 1);
@@ -81,7 +91,11 @@ function titleOfTrace({ claim, parts }: ClaimFile, file: string): string {
   return [...(parts.length > 1 ? [name] : []), ...where, `trial ${trial.number}`].join(', ');
 }
 
-/** What measures a claim again, in the folder of Quorum Lab. @param engine if another one was asked for than its file says */
+/**
+ * Returns the command that measures a claim again when run in the Quorum Lab folder.
+ *
+ * @param engine The engine, if it overrides the one in the claim's file.
+ */
 export function commandFor(id: string, engine?: Engine): string {
   const by = engine === undefined ? '' : ` --engine ${engine}`;
   return commandText(`experiment claims --only claim=${id}${by}`);

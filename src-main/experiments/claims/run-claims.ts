@@ -1,4 +1,4 @@
-/** Runs the experiments of claims, one after another, and writes down what came out of each. */
+/** Runs the experiments of each claim in turn and writes its report. */
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
@@ -17,19 +17,19 @@ import type { PartTrials } from './take-figures.ts';
 
 export interface ClaimsRun {
   readonly claims: readonly ClaimFile[];
-  /** Where the results go, a folder for each of their experiments. */
+  /** The output folder, which gets a subfolder for each experiment. */
   readonly folder: string;
   readonly threads: number;
-  /** All were asked to run by it that can; if absent, each runs as its file says. */
+  /** The engine to use wherever it is supported. By default, each experiment uses the engine in its file. */
   readonly engine?: Engine | undefined;
   readonly signal?: AbortSignal;
-  /** One of their experiments begins; its results stand in the folder. */
+  /** Called with an experiment's results folder when the experiment starts. */
   readonly begun?: (folder: string) => void;
-  /** `at`: claim and experiment. */
+  /** Reports progress. `at` names the claim and the experiment. */
   readonly progress?: (at: string, progress: ExperimentProgress) => void;
 }
 
-/** The claims that can run by this engine do; the others run as their files say. */
+/** Switches every experiment that supports `engine` to it. The others keep the engine in their file. */
 export function claimsBy(claims: readonly ClaimFile[], engine: Engine): ClaimFile[] {
   return claims.map((claim) => ({
     ...claim,
@@ -42,7 +42,10 @@ export function claimsBy(claims: readonly ClaimFile[], engine: Engine): ClaimFil
   }));
 }
 
-/** A claim whose report is there already is not run again. Resolves with the reports as far as it came. */
+/**
+ * Runs the claims, skipping those that already have a report. Resolves to the reports completed before any
+ * interruption.
+ */
 export async function runClaims(run: ClaimsRun): Promise<ClaimReport[]> {
   const reports: ClaimReport[] = [];
   for (const claimed of run.claims) {
@@ -54,7 +57,7 @@ export async function runClaims(run: ClaimsRun): Promise<ClaimReport[]> {
   return reports;
 }
 
-/** undefined if it was ended. */
+/** Runs one claim. Resolves to undefined if it is interrupted. */
 async function runClaim(run: ClaimsRun, claimed: ClaimFile): Promise<ClaimReport | undefined> {
   const { id } = claimed.claim;
   const trialsOf = new Map<string, PartTrials>();
@@ -107,7 +110,10 @@ function partFolder(folder: string, id: string, part: string): string {
 
 const ASKED = 'asked.sha256';
 
-/** The newest folder below `root` in which these very claims were interrupted, else a new one, named by the time. */
+/**
+ * Returns the newest folder under `root` with an interrupted run of exactly these claims, or creates a new
+ * folder named with a timestamp.
+ */
 export function folderForClaims(root: string, claims: readonly ClaimFile[]): string {
   const asked = createHash('sha256');
   for (const { parts, claim, figures } of claims)

@@ -1,4 +1,4 @@
-/** Figures for a claim, from the trials of its experiments. */
+/** Computes a claim's metrics from the trials of its experiments. */
 import type { ClaimFigure } from '../model/claim.ts';
 import { binomialInterval } from '../statistics/binomial.ts';
 import { growthExponent } from '../statistics/growth.ts';
@@ -9,22 +9,25 @@ import type { TrialResult } from '../trials/trial.ts';
 import { leastValuesOf, valuesOf } from '../trials/values.ts';
 import { demandAt, matches, unitOf, type Demand, type FigureForm } from './claim-file.ts';
 
-/** The trials of one of a claim's experiments, point by point, in the order of its points. */
+/** The trials of one of a claim's experiments, grouped by grid point in grid order. */
 export interface PartTrials {
   readonly engine: ClaimFigure['engine'];
   readonly trials: readonly (readonly TrialResult[])[];
 }
 
-/** A figure and where it lies with 95 % confidence; NaN: not known. Infinity: it falls on trials that were given up. */
+/**
+ * An estimate with its 95% confidence interval. NaN means unknown, and Infinity means that it falls among
+ * trials that timed out.
+ */
 interface Taken {
   readonly value: number;
-  /** What it is at least, even then. */
+  /** A lower bound that is valid even if trials timed out. */
   readonly least: number;
   readonly low: number;
   readonly high: number;
 }
 
-/** One a point, or one over all. */
+/** Computes one value per grid point, or a single value for all points if the metric is an exponent. */
 export function takeFigures(
   form: FigureForm,
   points: readonly ExperimentPoint[],
@@ -49,7 +52,7 @@ export function takeFigures(
     const wanted = { ...point.labels, ...form.timesThat };
     const at = points.findIndex(({ labels }) => matches(labels, wanted));
     const other = points[at];
-    // Nothing is compared with itself.
+    // Skip the baseline point, which would be compared with itself.
     if (other === undefined || other === point) return [];
     const times = ratioOf(own, takenOf(form, part.trials[at] ?? [], other));
     return [figureOf(form, part, times, trials, point)];
@@ -84,7 +87,10 @@ function figureOf(
   };
 }
 
-/** Null where that cannot be told: nothing was measured, or trials were given up before they came to the bound. */
+/**
+ * True if the estimate is within the required bounds. Null if nothing was measured, or if trials timed out
+ * before reaching the bound.
+ */
 function isMet({ value, least }: Taken, { atLeast, atMost }: Demand): boolean | null {
   if (Number.isNaN(value)) return null;
   if (value !== Infinity) return value >= atLeast && value <= atMost;
@@ -103,7 +109,7 @@ function takenOf(
   const values = valuesOf(trials, measure);
   const bounds = demandAt({ is: shareWithin }, point.values);
   if (typeof bounds === 'object' && bounds !== null) {
-    // One that was given up lies within no bounds.
+    // A trial that timed out never counts as within the bounds.
     const isWithin = (value: number): boolean =>
       value >= bounds.atLeast && value <= bounds.atMost && value !== Infinity;
     const within = values.filter(isWithin).length;
@@ -118,7 +124,10 @@ function takenOf(
   return { ...UNKNOWN, ...found, ...(share === 0 || share === 1 ? {} : quantileInterval(values, share)) };
 }
 
-/** As far off as both can be together. Nothing is known as so many times a figure that is not, or is none. */
+/**
+ * Divides two estimates, using the widest interval that their own intervals allow. The result is unknown if
+ * the divisor is unknown or zero.
+ */
 function ratioOf(one: Taken, other: Taken): Taken {
   if (!Number.isFinite(other.value) || other.value === 0) return UNKNOWN;
   return {

@@ -1,4 +1,4 @@
-/** How long it took to replace a leader, part by part; the parts are those of the trace's elections. */
+/** Measures each phase of a leader failover. The phases match those of the trace's elections. */
 import type { NodeId, Term } from '../../consensus/replica.ts';
 import { ELECTION_KINDS, ElectionDetector } from '../../trace/model/elections.ts';
 import type { Nanoseconds, TraceEvent } from '../../trace/model/events.ts';
@@ -20,7 +20,7 @@ const NOTHING = {
 export class ElectionGauge implements Gauge {
   readonly kinds = ELECTION_KINDS;
   readonly #detector: ElectionDetector;
-  /** Who stood in each term, and in which somebody won. */
+  /** The candidates of each term. `#won` holds the terms that had a winner. */
   readonly #candidates = new Map<Term, Set<NodeId>>();
   readonly #won = new Set<Term>();
   readonly #faultsNs: Nanoseconds[] = [];
@@ -42,14 +42,15 @@ export class ElectionGauge implements Gauge {
   }
 
   /**
-   * The last leaderless time that a fault brought about, with the parts of the election that ended it; where it still went on, how long
-   * it had lasted.
+   * Returns the last leaderless period caused by a fault, with the phases of the election that ended it. If
+   * the period had not ended, its length so far is a lower bound.
    */
   read(endNs: Nanoseconds): Record<keyof typeof NOTHING, Reading> {
     const stretches = this.#detector.leaderless();
     const lastLossNs = stretches.at(-1)?.fromNs ?? 0;
     const faultNs = this.#faultsNs.findLast((atNs) => atNs <= lastLossNs) ?? 0;
-    // A leader who takes over may be gone again by the end: that is another stretch.
+    // Use the first period after the fault. The new leader may also be lost later, but that is a separate
+    // period.
     const stretch = stretches.find(({ fromNs }) => fromNs >= faultNs);
     if (stretch === undefined) return NOTHING;
     const { fromNs, toNs } = stretch;
@@ -67,7 +68,7 @@ export class ElectionGauge implements Gauge {
     return { ...NOTHING, leaderless, election: lasted, downtime, ...contested };
   }
 
-  /** Terms between these two that nobody won. */
+  /** Counts the terms strictly between `from` and `to` that had no winner. */
   #contested(from: Term, to: Term): { splitVotes: number; termsWithoutLeader: number } {
     let splitVotes = 0;
     let termsWithoutLeader = 0;

@@ -1,4 +1,7 @@
-/** What each measure needs from the trace of a trial. Without it, the measure has no reading. */
+/**
+ * Lists what each measure needs from a trial's trace. If the trace does not record it, the measure has no
+ * value.
+ */
 import { certaintyFor, MEASURE_NEEDS, type MeasureNeeds } from '../../trace/model/certainty.ts';
 import type { Coverage } from '../../trace/model/coverage.ts';
 import type { Reading } from './gauge.ts';
@@ -51,7 +54,7 @@ const EVIDENCE: Readonly<Record<MeasureId, MeasureNeeds>> = {
   redirections: { all: ['clients', 'messages'] },
 };
 
-/** Returns the reading as far as the coverage supports it: unchanged, as a lower bound, or null. */
+/** Adjusts a reading to what the trace's coverage supports: unchanged, a lower bound, or null. */
 export function supportedReading(id: MeasureId, reading: Reading, coverage: Coverage): Reading {
   const certainty = certaintyFor(EVIDENCE[id], coverage);
   if (certainty === 'unknown') return null;

@@ -1,11 +1,12 @@
-/** Measures that are read from a trial's trace. */
+/** Computes measures from a trial's trace with SQL. */
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 import type { Reading } from './gauge.ts';
 import { MEASURE_QUERIES, MEASURE_VIEWS } from './sql.ts';
 
 /**
- * The measures asked for; null for what the trial does not show. For a measure that lasted until the trial was over, the SQL gives null and, as
- * `…AtLeast`, how long it had lasted by then. Throws where none of the SQL gives one of them.
+ * Returns the requested measures, with null for any that the trial has no value for. If a measured period
+ * lasted until the end of the trial, the SQL returns null and a lower bound in the `…AtLeast` column. Throws
+ * if no query defines one of the measures.
  */
 export function readFromTrace(trace: SqliteDatabase, ids: readonly string[]): Record<string, Reading> {
   const missing = new Set(ids);

@@ -1,13 +1,16 @@
 import type { EventKind, Nanoseconds, TraceEvent } from '../../trace/model/events.ts';
 
-/** What a trial shows of a measure: its value, that it is at least so much because the trial was over before, or nothing. */
+/**
+ * A trial's result for one measure: a value, a lower bound if the trial ended first, or null if there is
+ * none.
+ */
 export type Reading = number | { readonly atLeast: number } | null;
 
-/** Reads measures off the events of one trial, which it is fed in order. */
+/** Computes measures incrementally from a trial's events, which must be fed in order. */
 export interface Gauge {
-  /** The kinds of events that it looks at. */
+  /** The event kinds that the gauge needs. */
   readonly kinds: ReadonlySet<EventKind>;
   feed(event: TraceEvent): void;
-  /** By the measures' ids. `endNs`: when the trial was over. */
+  /** Returns the readings, keyed by measure id. `endNs` is the time at which the trial ended. */
   read(endNs: Nanoseconds): Readonly<Record<string, Reading>>;
 }

@@ -1,4 +1,4 @@
-/** What each measure counts, in words: the manual's table of measures is made of them. */
+/** The definition of each measure, used to generate the table in the manual. */
 export const MEANINGS = {
   leaderless: 'from the last moment at which a leader could commit to the next commit by anybody',
   election: 'from the same moment until another leader took office: `detection` and `campaign` together',

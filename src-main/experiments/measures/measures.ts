@@ -1,4 +1,4 @@
-/** Every measure that a trial can give, once: what each counts stands in `meanings.ts`, and the SQL in `sql.ts`. */
+/** The registry of all measures. Their definitions are in `meanings.ts` and their queries in `sql.ts`. */
 import { toldCommand } from '../../trace/model/told-command.ts';
 import { FULL_COVERAGE } from '../../trace/model/coverage.ts';
 import type { EventKind, Nanoseconds, TraceEvent } from '../../trace/model/events.ts';
@@ -25,13 +25,16 @@ export interface Measure {
   readonly id: MeasureId;
   readonly title: string;
   readonly unit: 'ms' | 'count' | 'bytes' | 'a second';
-  /** Only for a count: what the share of trials is called in which it was above 0. */
+  /** For counts only: the name of the derived rate, which is the fraction of trials with a count above 0. */
   readonly rate?: string;
-  /** A sentence for a scenario that cannot show it. */
+  /** Returns the reason why a scenario cannot produce this measure, or undefined if it can. */
   readonly missing: (scenario: Scenario) => string | undefined;
-  /** It has a value only under a protocol that elects a leader. */
+  /** Set if the measure requires a protocol that elects a leader. */
   readonly needsLeader?: true;
-  /** Reads it as the trial goes on; without one the trial is recorded, and its trace asked by the SQL. */
+  /**
+   * Computes the measure while the trial runs. Without a gauge, the trial is recorded and its trace is
+   * queried with SQL.
+   */
   readonly gauge?: new (quorums: Quorums) => Gauge;
 }
 
@@ -150,19 +153,19 @@ const ALL: readonly Measure[] = [
 
 export const MEASURES: ReadonlyMap<string, Measure> = new Map(ALL.map((measure) => [measure.id, measure]));
 
-/** Whether the trial must be recorded so that all of these can be read. */
+/** True if any of these measures requires a recorded trace. */
 export function needTrace(ids: readonly string[]): boolean {
   return ids.some((id) => MEASURES.get(id)?.gauge === undefined);
 }
 
-/** Reads some measures off one trial. */
+/** Collects the requested measures for one trial. */
 export class Readings {
   readonly #ids: readonly string[];
   readonly #gauges: readonly Gauge[];
   #endNs: Nanoseconds = 0;
   #isOver = false;
 
-  /** @param options those that the protocol runs with */
+  /** @param options The protocol options of the trial. */
   constructor(ids: readonly string[], options: object) {
     this.#ids = ids;
     const kinds = new Set(ids.map((id) => MEASURES.get(id)?.gauge).filter((kind) => kind !== undefined));
@@ -170,12 +173,12 @@ export class Readings {
     this.#gauges = [...kinds].map((GaugeOfKind) => new GaugeOfKind(quorums));
   }
 
-  /** The kinds that it has to be fed. */
+  /** The event kinds that must be passed to `feed`. */
   get kinds(): ReadonlySet<EventKind> {
     return new Set<EventKind>(['operator', ...this.#gauges.flatMap(({ kinds }) => [...kinds])]);
   }
 
-  /** In order. What comes after the steps were over is how the run was ended, and no part of the trial. */
+  /** Processes the next event. Events after the last step belong to the shutdown and are ignored. */
   feed(event: TraceEvent): void {
     if (this.#isOver) return;
     this.#endNs = event.atNs;
@@ -183,7 +186,11 @@ export class Readings {
     for (const gauge of this.#gauges) if (gauge.kinds.has(event.kind)) gauge.feed(event);
   }
 
-  /** By the ids asked for. @param trace of this trial; without one, nothing is known of what is read from traces */
+  /**
+   * Returns the readings, keyed by measure id.
+   *
+   * @param trace The trial's trace. Without it, measures that are computed with SQL are null.
+   */
   read(trace?: SqliteDatabase): Record<string, Reading> {
     const asked = this.#ids.filter((id) => MEASURES.get(id)?.gauge === undefined);
     const all = trace === undefined ? {} : readFromTrace(trace, asked);

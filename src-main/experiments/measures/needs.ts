@@ -1,4 +1,7 @@
-/** What a scenario must do so that a measure has something to show: said before anything runs. */
+/**
+ * Checks, before anything runs, that a scenario does what a measure needs. Each function returns the reason
+ * if it does not.
+ */
 import { underLeader } from '../../consensus/log-options.ts';
 import type { ProtocolOptions } from '../../consensus/protocols.ts';
 import { targetsIn, type FaultField } from '../../scenarios/language/faults.ts';
@@ -8,9 +11,9 @@ import { readProfile } from '../../scenarios/profile.ts';
 import type { Scenario } from '../../scenarios/scenario.ts';
 
 const DEPOSING = ['nemesis', 'transfer', 'campaign', 'remove', 'demote', 'replace'] as const;
-/** Whoever they act on, everybody goes on hearing of the leader in time. */
+/** Faults that never delay the leader's heartbeats, whichever node they target. */
 const HARMLESS: readonly FaultField[] = ['duplicate', 'replay', 'slowApply', 'lyingDisk'];
-/** A follower to whom this happens does not stand for election because of it. */
+/** Faults that do not make the affected follower start an election. */
 const SILENT: readonly FaultField[] = [
   'kill',
   'stop',
@@ -31,7 +34,7 @@ export function needsLostLeader({ steps, cluster }: Scenario): string | undefine
   const followers = ['follower', ...all.flatMap(namesOfFollowers)];
   const options = optionsOf(cluster);
   const { checkQuorum } = underLeader(options);
-  // A node that asks first is refused by all that hear from a leader.
+  // With PreVote and CheckQuorum, nodes that still hear from the leader reject a disruptive follower.
   const isSticky = 'preVote' in options && options.preVote && checkQuorum;
   const harmless = faults.filter(({ field, draft }) => {
     const targets = targetsIn(draft);
@@ -40,7 +43,7 @@ export function needsLostLeader({ steps, cluster }: Scenario): string | undefine
   });
   if (harmless.length < faults.length) return undefined;
   if (faults.length === 0) return 'no step takes a leader away; add one such as "kill: leader"';
-  // Where it counts its followers, a leader steps down when too many are gone.
+  // With CheckQuorum, a leader steps down if it loses too many followers.
   const isRepeated = faults.length > 1 || all.some(({ repeat }) => repeat !== undefined);
   if (checkQuorum && (isRepeated || cluster.nodes === 2)) return undefined;
   return 'its faults leave the leader in office; add a step such as "kill: leader"';
@@ -73,7 +76,7 @@ export function needsWrites(scenario: Scenario): string | undefined {
   return needsOperations(scenario) ?? (calls || workload.readRatio < 1 ? undefined : 'its clients only read');
 }
 
-/** Somebody must have been behind, and be let go on. */
+/** Requires a step that lets a failed or lagging node recover. */
 export function needsReturn({ steps }: Scenario): string | undefined {
   const returns = everyStep(steps).some(
     (step) =>

@@ -1,6 +1,6 @@
-/** The SQL by which measures are read from a trial's trace, with its tables and the views below: it is their only definition. */
+/** The SQL that defines the measures, using the trace's tables and the views below. */
 
-/** What happens after the last step, when the run is ended, is no part of a trial. */
+/** Views shared by the measure queries. They exclude the shutdown that follows the last step. */
 export const MEASURE_VIEWS = `CREATE TEMP VIEW trial_time AS SELECT
   coalesce(min(at_ns) FILTER (WHERE kind = 'operator' AND body ->> '$.command.kind' = 'end'), (SELECT duration_ns FROM run)) AS end_ns,
   coalesce(max(at_ns) FILTER (WHERE kind = 'fault-started'), 0) AS calm_ns
@@ -22,8 +22,9 @@ CREATE TEMP VIEW caused AS SELECT source, incarnation, seq, at_ns, kind,
 FROM event;`;
 
 /**
- * Each gives the measures after which its columns are called; `…AtLeast` where one lasted until the trial was over. A table of one row that many are
- * held against is MATERIALIZED: SQLite would make it anew for each of them.
+ * Each query returns measures as columns named by id, plus an `…AtLeast` column for a period that lasted
+ * until the end of the trial. Single-row tables that are joined with many rows are MATERIALIZED, because
+ * SQLite would otherwise recompute them for each row.
  */
 export const MEASURE_QUERIES: readonly string[] = [
   `SELECT (to_ns - lost_ns) / 1e6 AS leaderless, (end_ns - lost_ns) / 1e6 AS leaderlessAtLeast FROM decisive, trial_time`,

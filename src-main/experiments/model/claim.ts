@@ -1,69 +1,73 @@
-/** What a claim is, and what came out when it was put to the test. Pure: windows, the lab and the command line speak of claims in these words. */
+/** Types for claims and their test results, shared by the window, the lab and the CLI. */
 import type { NoiseFigures } from './results.ts';
 
 /**
- * `holds only when`: as far as `when` says. `waits`: for something that the lab does not have yet; what could be measured without it is told.
- * `unknown`: not measured yet, or not enough to tell, which is never a pass.
+ * A claim's verdict. `holds only when`: it holds under the condition in `when`. `waits`: part of it needs a
+ * feature that the lab lacks, and the rest is reported. `unknown`: it has not been measured or the data is
+ * insufficient, which never counts as a pass.
  */
 export type ClaimVerdict = 'holds' | 'does not hold' | 'holds only when' | 'waits' | 'unknown';
 
-/** A sentence of the source document that can be measured. */
+/** A testable statement from an introductory article on Paxos and Raft. */
 export interface Claim {
-  /** Its file's name: `quorum`. */
+  /** The name of the claim's file, such as `quorum`. */
   readonly id: string;
   readonly title: string;
-  /** In the document's own words. */
+  /** The statement, quoted from the article. */
   readonly says: string;
-  /** Under which heading of the document. */
+  /** The heading in the article under which the statement appears. */
   readonly where: string;
-  /** How it is put to the test, in words. */
+  /** A description of how the claim is tested. */
   readonly how: string;
-  /** Without which part of it cannot be measured (`Paxos`); null where nothing is missing. */
+  /**
+   * The missing feature that prevents part of the claim from being tested, such as `Paxos`. Null if nothing
+   * is missing.
+   */
   readonly waitsFor: string | null;
 }
 
 export interface ClaimFigure {
-  /** What was measured: `Downtime, median`. */
+  /** The metric's label, such as `Downtime, median`. */
   readonly text: string;
-  /** At which point of the experiment's grid: `nodes 5`; empty where there is one alone, or where it is about all of them. */
+  /** The grid point, such as `nodes 5`. Empty if there is only one point or the metric covers all of them. */
   readonly at: string;
-  /** Null: no trial showed it, or it falls on trials that were given up. */
+  /** Null if no trial produced a value, or if the value falls among trials that timed out. */
   readonly value: number | null;
-  /** `ms`, `messages`, `%`…; empty for a plain number. */
+  /** The unit, such as `ms`, `messages` or `%`. Empty for a plain number. */
   readonly unit: string;
-  /** Where it lies with 95 % confidence; null where that is not known. */
+  /** The 95% confidence interval. Null if it is unknown. */
   readonly from: number | null;
   readonly to: number | null;
   readonly trials: number;
   readonly engine: 'process' | 'simulation';
-  /** What the claim demands of it: `at most 1500 ms`; null for one that is only told. */
+  /** The requirement, such as `at most 1500 ms`. Null if the metric is only reported. */
   readonly wanted: string | null;
   readonly met: boolean | null;
-  /** What the machine did meanwhile; null in virtual time. */
+  /** Machine noise during the trials. Null in virtual time. */
   readonly noise: NoiseFigures | null;
-  /** A sentence where that spoils the figure. */
+  /** A warning if noise makes the value unreliable. */
   readonly warning: string | null;
 }
 
 export interface ClaimReport extends Claim {
   readonly verdict: ClaimVerdict;
-  /** The rest of the sentence for `holds only when`; why, for `does not hold` and `unknown`; else null. */
+  /** The condition for `holds only when`, or the reason for `does not hold` and `unknown`. Otherwise null. */
   readonly when: string | null;
-  /** What is to be said of the document, where it is wrong or says too little; else null. */
+  /** A note on where the article is wrong or incomplete, if any. */
   readonly comment: string | null;
   readonly measured: readonly ClaimFigure[];
-  /** The command that measures it again. */
+  /** The command that measures the claim again. */
   readonly command: string;
-  /** ISO 8601; null while it was not measured. */
+  /** An ISO 8601 timestamp, or null if the claim has not been measured. */
   readonly measuredAt: string | null;
-  /** Files of the traces kept. */
+  /** The paths of the traces that were kept. */
   readonly traces: readonly string[];
 }
 
-/** With words for people beside the files. */
+/** A claim report with extra fields for display. */
 export interface ListedClaim extends ClaimReport {
-  /** Says of each trace what it shows: `crash, servers 5, trial 3`. */
+  /** A title for each trace, such as `crash, servers 5, trial 3`. */
   readonly traceTitles: readonly string[];
-  /** Some of it cannot be simulated. */
+  /** True if any of the claim's experiments cannot be simulated. */
   readonly needsProcesses: boolean;
 }

@@ -1,11 +1,12 @@
-/** The size of a difference between two points of an experiment, for the window and the command line. Pure. */
+/** Formats the difference between two grid points, for the window and the CLI. */
 import type { Comparison } from './results.ts';
 
 /**
- * How the median differs from that of the reference point: `+82 ms (+48 %)`. The percentage is left out if the reference median is 0.
+ * Formats the difference between the median and the reference median: `+82 ms (+48 %)`. The percentage is
+ * omitted if the reference median is 0.
  *
- * @param unit empty for a count
- * @returns null if one of the medians is unknown
+ * @param unit Empty for a count.
+ * @returns Null if either median is unknown.
  */
 export function effectSize(
   { median, referenceMedian }: Pick<Comparison, 'median' | 'referenceMedian'>,
@@ -17,7 +18,7 @@ export function effectSize(
   return referenceMedian === 0 ? amount : `${amount} (${signed((100 * difference) / referenceMedian, 2)} %)`;
 }
 
-/** Keeps every digit before the decimal point. */
+/** Formats a signed number to `digits` significant digits, keeping all digits before the decimal point. */
 function signed(value: number, digits: number): string {
   const rounding =
     Math.abs(value) >= 10 ** digits ? { maximumFractionDigits: 0 } : { maximumSignificantDigits: digits };

@@ -1,8 +1,10 @@
-/** What the lab tells windows of experiments: which there are, how far each has come, and what came out. */
+/**
+ * Types for the experiment data that the lab sends to windows: available experiments, progress and results.
+ */
 
-/** `election-latency/2026-03-01T09-12-44`: the experiment's name and when it was begun. */
+/** The experiment's name and start time, such as `election-latency/2026-03-01T09-12-44`. */
 export type ResultsId = string;
-/** One point has no more. */
+/** The maximum number of trials per grid point. */
 export const TRIALS_MAX = 1_000_000;
 
 export type TrialEngine = 'simulation' | 'process';
@@ -15,123 +17,135 @@ export interface MeasureSummary {
   readonly unit: string;
 }
 
-/** The longest experiment file that a window sends. */
+/** The maximum length of an experiment file sent by a window. */
 export const EXPERIMENT_CHARS_MAX = 100 * 1024;
 
-/** An experiment that comes with the lab, or one's own. */
+/** Describes a built-in or user-supplied experiment. */
 export interface ExperimentSummary {
   readonly name: string;
   readonly title: string;
   readonly description: string;
   readonly engine: TrialEngine;
   readonly engines: readonly TrialEngine[];
-  /** How many it has on each of its engines. */
+  /** The number of grid points for each supported engine. */
   readonly points: Readonly<Partial<Record<TrialEngine, number>>>;
-  /** At each point, at the most. */
+  /** The maximum number of trials per grid point. */
   readonly trials: number;
   readonly measures: readonly MeasureSummary[];
   readonly isOwn: boolean;
-  /** Why it cannot be run, with line and column; null where nothing is wrong. */
+  /** The error that prevents the experiment from running, with line and column. Null if it is valid. */
   readonly flaw: string | null;
 }
 
-/** One time that an experiment was run. */
+/** Describes one run of an experiment. */
 export interface ResultsSummary {
   readonly id: ResultsId;
   readonly title: string;
   readonly engine: TrialEngine;
-  /** ISO 8601. */
+  /** An ISO 8601 timestamp. */
   readonly startedAt: string;
-  /** running: by this lab or another; refused: the file cannot be read, see `error`. */
+  /**
+   * `running` means running in this or another lab process. `refused` means that the file cannot be read; see
+   * `error`.
+   */
   readonly state: 'running' | 'interrupted' | 'complete' | 'refused';
   readonly done: number;
-  /** Null where it depends on what comes out. */
+  /** The total number of trials, or null if a stopping rule decides it. */
   readonly wanted: number | null;
   readonly bytes: number;
   readonly error: string | null;
 }
 
-/** The experiment that this lab runs. */
+/** The experiment that this lab is currently running. */
 export interface RunningExperiment {
   readonly id: ResultsId;
   readonly done: number;
-  /** With a rule to stop by it grows. */
+  /** The total number of trials. It can grow if the experiment has a stopping rule. */
   readonly wanted: number;
-  /** Null before the first trial is done. */
+  /** Null until the first trial has finished. */
   readonly secondsLeft: number | null;
   readonly stopping: boolean;
 }
 
-/** Between which a figure lies with 95 % confidence; null: beyond all that was seen. */
+/** A 95% confidence interval. A bound is null if it is beyond all observed values. */
 export interface FigureInterval {
   readonly from: number | null;
   readonly to: number | null;
 }
 
 /**
- * How the values at one point differ from those at the reference point. Each `p`: how often chance alone makes two independent samples of one
- * distribution differ so much; an upper bound in the simulation, where the same trial of every point has the same seed.
+ * Compares the values at one grid point with those at the reference point. Each p-value assumes independent
+ * samples. In the simulation it is an upper bound, because trial n uses the same seed at every point.
  */
 export interface Comparison {
-  /** The median here and at the reference point; null if it falls on trials that were given up. */
+  /** The median at this point and at the reference point. Null if it falls among trials that timed out. */
   readonly median: number | null;
   readonly referenceMedian: number | null;
-  /** How likely a trial here has the larger value of two, one from each point, ties counting half: 0.5 is no difference. */
+  /**
+   * The probability that a random trial here has a larger value than one at the reference point, with ties
+   * counting half. 0.5 means no difference.
+   */
   readonly larger: number;
-  /** By the test of Mann and Whitney. */
+  /** The p-value of the Mann–Whitney test. */
   readonly largerP: number;
-  /** The largest distance between the two distribution functions, 0 to 1. */
+  /** The largest distance between the two cumulative distributions, from 0 to 1. */
   readonly distance: number;
-  /** By the test of Kolmogorov and Smirnov. */
+  /** The p-value of the Kolmogorov–Smirnov test. */
   readonly distanceP: number;
 }
 
-/** The figures of one measure at one point; null: unknown, because it falls on trials that were given up, or none showed it. */
+/**
+ * Statistics for one measure at one grid point. A value is null if it falls among trials that timed out or if
+ * no trial produced one.
+ */
 export interface MeasureFigures {
-  /** `p10`, `p50`… as asked for. */
+  /** The requested quantiles, keyed `p10`, `p50` and so on. */
   readonly quantiles: Readonly<Record<string, number | null>>;
-  /** One for each of them. */
+  /** The confidence interval of each quantile. */
   readonly intervals: Readonly<Record<string, FigureInterval>>;
   readonly max: number | null;
   readonly mean: number | null;
-  /** Where the median lies, with 95 % confidence. */
+  /** The 95% confidence interval of the median. */
   readonly medianFrom: number | null;
   readonly medianTo: number | null;
-  /** Null at the reference point itself, if one of the two has no values, and until the experiment is complete. */
+  /** Null at the reference point, if either point has no values, or until the experiment is complete. */
   readonly comparison: Comparison | null;
 }
 
-/** What the machine did to trials on processes: medians over them. */
+/** Machine noise during trials on real processes, as medians over the trials. */
 export interface NoiseFigures {
   readonly timerLateMsP50: number | null;
   readonly timerLateMsP99: number | null;
   readonly timerLateMsMax: number | null;
   readonly timerLateShare: number | null;
-  /** How long a sync of a node's log took. */
+  /** The median fsync time of the nodes' logs. */
   readonly syncMsP50: number | null;
   readonly stolen: number | null;
   readonly busy: number | null;
-  /** A sentence where it spoils the figures. */
+  /** A warning if the noise makes the results unreliable. */
   readonly warning: string | null;
 }
 
-/** Among the rates: what the closed form says of the counted `splitVoteRate`. */
+/**
+ * The name of the rate that holds the closed-form prediction of `splitVoteRate`, and the assumptions behind
+ * it.
+ */
 export const SPLITS_EXPECTED = {
   rate: 'splitVoteRateExpected',
   assumes:
     'expected by the closed form, for a first election in which all timers begin at once, every request for votes takes equally long, and whoever is up may win',
 } as const;
 
-/** A distribution of which some quantiles are known. */
+/** A distribution described by some of its quantiles. */
 export interface KnownCurve {
   readonly quantiles: readonly { readonly share: number; readonly value: number }[];
   readonly min: number;
   readonly max: number;
 }
 
-/** A point of an experiment's grid, and what its trials showed. */
+/** The results of the trials at one grid point. */
 export interface PointOutcome {
-  /** A point of the experiment, from 0. */
+  /** The index of the grid point, starting at 0. */
   readonly point: number;
   readonly labels: Readonly<Record<string, ParameterValue>>;
   readonly trials: number;
@@ -140,9 +154,12 @@ export interface PointOutcome {
   readonly failed: number;
   readonly failure: string | null;
   readonly figures: Readonly<Record<string, MeasureFigures>>;
-  /** Shares of trials in which something was counted, by their names, and what is expected of them. */
+  /** Named rates, such as the fraction of trials with a split vote, and their predicted values. */
   readonly rates: Readonly<Record<string, number>>;
-  /** The median was to be known to within this share of itself, and the most trials that were allowed did not do; null where they did, or no rule said so. */
+  /**
+   * The relative precision that the stopping rule required for the median, if the trial limit was reached
+   * first. Otherwise null.
+   */
   readonly medianNotWithin: number | null;
   readonly ksDistance: number | null;
   readonly noise: NoiseFigures | null;
@@ -152,43 +169,43 @@ export interface PointOutcome {
 export interface ResultsOutcome extends ResultsSummary {
   readonly description: string;
   readonly seed: number;
-  /** In per cent. */
+  /** The requested quantiles, in percent. */
   readonly quantiles: readonly number[];
-  /** The first one is what the experiment is about. */
+  /** The first one is the primary measure. */
   readonly measures: readonly MeasureSummary[];
-  /** Points that have trials. */
+  /** The grid points that have trials. */
   readonly points: readonly PointOutcome[];
-  /** The point that the others are compared with; null where there is no other. */
+  /** The index of the point that the others are compared with. Null if there is only one point. */
   readonly reference: number | null;
   readonly published: { readonly title: string; readonly source: string } | null;
-  /** The results file on the lab's machine, for other tools. */
+  /** The path of the results file on the lab's machine, for use with other tools. */
   readonly file: string;
 }
 
-/** The trials of a point, side by side: position k of every list is one trial. */
+/** The trials of one grid point as parallel arrays: index k in each array refers to the same trial. */
 export interface PointTrials {
   readonly point: number;
-  /** From 1. */
+  /** The trial numbers, starting at 1. */
   readonly trials: readonly number[];
-  /** By measure; null: it showed nothing of it. */
+  /** The values, keyed by measure. Null if the trial produced none. */
   readonly values: Readonly<Record<string, readonly (number | null)[]>>;
-  /** Positions at which the first measure is at least its value, because the trial was given up. */
+  /** The indexes of trials that timed out, whose value for the first measure is a lower bound. */
   readonly open: readonly number[];
-  /** Positions of trials whose traces were kept. */
+  /** The indexes of trials whose traces were kept. */
   readonly recorded: readonly number[];
-  /** How many there are; more than are listed where a point has very many. */
+  /** The total number of trials, which can exceed the number listed. */
   readonly total: number;
 }
 
-/** How long a server waits for a leader before it stands for election: uniformly between these. */
+/** The range from which election timeouts are picked uniformly at random. */
 export interface TimeoutRange {
   readonly minMs: number;
   readonly maxMs: number;
 }
-/** The shortest and the longest that can be compared. */
+/** The limits on the election timeouts that can be compared. */
 export const TIMEOUT_MS = { min: 2, max: 10_000 } as const;
 
-/** Curves that others have published. */
+/** Latency curves from a publication, for comparison with measured results. */
 export interface PublishedCurves {
   readonly name: string;
   readonly title: string;

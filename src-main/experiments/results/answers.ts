@@ -1,4 +1,4 @@
-/** What a window may ask of experiments, and who answers it. */
+/** Handlers for the experiment queries that a window can send. */
 import { existsSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { claimReports } from '../claims/reports.ts';
@@ -28,7 +28,10 @@ type Answers = {
   ) => ResultsQuestions[Q]['answer'] | Promise<ResultsQuestions[Q]['answer']>;
 };
 
-/** Each throws a sentence where it has no answer. `root` is the folder of all results. */
+/**
+ * The handler for each query. Handlers throw errors with user-facing messages. `root` is the root folder of
+ * all results.
+ */
 export const answers: Answers = {
   experiments: (root) => [
     ...shippedExperiments().map((name) => summaryOf(root, name)),
@@ -58,7 +61,7 @@ export const answers: Answers = {
   trace: traceOfTrial,
 };
 
-/** A file that cannot be read any more is listed with its reason. */
+/** Summarizes a user's experiment. A file that is no longer valid is listed with its error. */
 function summaryOfOwn(root: string, name: string): ExperimentSummary {
   try {
     return { ...summaryOf(root, name), isOwn: true };
@@ -84,7 +87,7 @@ function summaryOf(root: string, name: string): ExperimentSummary {
   };
 }
 
-/** A file that cannot be read is listed with its reason. */
+/** Summarizes a results file. An unreadable file is listed with its error. */
 function summaryOfResults(root: string, id: ResultsId): ResultsSummary {
   try {
     return reading(root, id, (results) => results.summary(id));
@@ -103,7 +106,7 @@ function reading<T>(root: string, id: ResultsId, look: (results: SavedResults) =
   }
 }
 
-/** By their files: who asks for a trace that is being recorded waits for it. */
+/** Recordings in progress, keyed by file, so that concurrent requests for a trace share one recording. */
 const recorded = new Map<string, Promise<void>>();
 
 async function traceOfTrial(
@@ -135,7 +138,10 @@ async function traceOfTrial(
   return file;
 }
 
-/** Under a name of its own until it is whole: another lab may record the same. */
+/**
+ * Records a trial under a temporary name and then renames it, because another lab may be recording the same
+ * trial.
+ */
 async function recordAgain(experiment: Experiment, key: TrialKey, file: string): Promise<void> {
   const own = `${file}.${process.pid}`;
   try {

@@ -1,14 +1,16 @@
-/** Where the results of all experiments lie, and what each is called. Names come from windows, so none may lead out of the folder. */
+/** Maps result ids to folders. Ids come from windows, so they are validated to prevent path traversal. */
 import { existsSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import type { ResultsId } from '../model/results.ts';
 import { resultsFileIn } from '../trials/place.ts';
 
 const PART = /^[A-Za-z0-9][A-Za-z0-9._-]*$/;
-/** Experiment, moment and, where one command runs several, the part. */
+/**
+ * An id consists of the experiment, a timestamp and, if one command runs several experiments, a part name.
+ */
 const LEVELS_MAX = 3;
 
-/** Throws for what is no id of results. */
+/** Returns the folder for a results id. Throws if the id is invalid. */
 export function folderOfResults(root: string, id: ResultsId): string {
   const parts = id.split('/');
   if (parts.length < 2 || parts.length > LEVELS_MAX || !parts.every((part) => PART.test(part)))
@@ -20,7 +22,7 @@ export function idOfFolder(root: string, folder: string): ResultsId {
   return path.relative(root, folder).split(path.sep).join('/');
 }
 
-/** All that there are. */
+/** Returns the ids of all results under `root`. */
 export function resultsIn(root: string): ResultsId[] {
   const found: ResultsId[] = [];
   const look = (parts: readonly string[]): void => {

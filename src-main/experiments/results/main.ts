@@ -1,4 +1,4 @@
-/** Entry of a process that reads the results of experiments, or runs one. */
+/** Entry point of the child process that reads experiment results or runs an experiment. */
 import { constants, setPriority } from 'node:os';
 import { forkedByLab } from '../../runtime/forked.ts';
 import { reasonOf } from '../../runtime/reason.ts';
@@ -30,7 +30,7 @@ function run(root: string, order: RunOrder): void {
     order,
     signal: ended.signal,
     begun: (id, engine) => {
-      // Virtual time does not mind waiting; the window and whatever cluster runs come first.
+      // Simulations do not depend on real time, so give priority to the window and any running cluster.
       if (engine === 'simulation') giveWay();
       say({ kind: 'begun', id, engine });
     },
@@ -45,7 +45,7 @@ function giveWay(): void {
   try {
     setPriority(constants.priority.PRIORITY_BELOW_NORMAL);
   } catch {
-    // Then everybody is alike.
+    // If the priority cannot be lowered, continue at normal priority.
   }
 }
 

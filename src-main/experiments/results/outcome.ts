@@ -1,4 +1,4 @@
-/** What came out of an experiment, from its results file alone: the files that it was made of may have changed since. */
+/** Computes an experiment's outcome from its results file alone, since its source files may have changed. */
 import { parse } from 'yaml';
 import { TRIALS_MAX } from '../model/results.ts';
 import type { MeasureSummary, PointOutcome, ResultsId, ResultsOutcome } from '../model/results.ts';
@@ -11,9 +11,13 @@ import { summaryOf } from '../trials/summary.ts';
 import type { TrialResult } from '../trials/trial.ts';
 import type { SavedResults } from './saved-results.ts';
 
-/** @param asked the point that others are compared with; if absent, the first one that has trials */
+/**
+ * Returns the statistics of every grid point in a results file.
+ *
+ * @param asked The index of the reference point. Defaults to the first point that has trials.
+ */
 export function outcomeOf(results: SavedResults, id: ResultsId, asked?: number): ResultsOutcome {
-  // Read first: the experiment may finish while its trials are being read.
+  // Read the state first, because the experiment may finish while its trials are being read.
   const progress = results.summary(id);
   const { seed, text } = results.head;
   const said = experimentFields.parse(parse(text));
@@ -24,7 +28,7 @@ export function outcomeOf(results: SavedResults, id: ResultsId, asked?: number):
   const combinations = combinationsOf(said.grid ?? {});
   const read = (point: number): TrialResult[] => results.read(point, grid[point]?.counted ?? TRIALS_MAX);
   const reference = grid.length < 2 ? null : (asked ?? results.firstPoint);
-  // A test that is repeated while the trials come in finds differences that are not there.
+  // Compare only complete results. Repeating a significance test as trials arrive produces false positives.
   const against =
     reference === null || progress.state !== 'complete' ? null : new Reference(read(reference), measures);
   const points = grid.flatMap(({ labels }, point): PointOutcome[] => {
@@ -52,7 +56,7 @@ export function measureSummary(id: string): MeasureSummary {
   return { id, title, unit };
 }
 
-/** A later version of the lab may have them under another name. */
+/** Returns undefined if the publication is missing, since a later version may have renamed it. */
 function known(name: string): Publication | undefined {
   try {
     return publication(name);

@@ -1,4 +1,7 @@
-/** Experiments that somebody chose in a window. A copy of each file is kept beside the folder of its results, so that it is there the next time. */
+/**
+ * Stores the experiment files that users add in the window. Each is copied next to its results folder, so it
+ * is still available after a restart.
+ */
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
@@ -13,7 +16,7 @@ import { FileError, readText } from '../../scenarios/text-file.ts';
 
 const NAME_CHARS_MAX = 60;
 const HASH_CHARS = 8;
-/** The folder of what claims came to. */
+/** The folder for claim results. Experiments cannot use this name. */
 const CLAIMS = 'claims';
 const ENDING = '.yaml';
 
@@ -22,7 +25,11 @@ export interface NamedExperiment {
   readonly text: string;
 }
 
-/** By name. @param root the folder of all results */
+/**
+ * Returns the names of the user's experiments, sorted.
+ *
+ * @param root The root folder of all results.
+ */
 export function ownExperiments(root: string): string[] {
   if (!existsSync(root)) return [];
   return readdirSync(root)
@@ -32,8 +39,8 @@ export function ownExperiments(root: string): string[] {
 }
 
 /**
- * Keeps a file that a window sent, in the place of an earlier one of the same name, and returns its name among the experiments. Throws
- * {@link FileError} with line and column where it is none.
+ * Validates and stores an experiment file, replacing any with the same name, and returns its name. Throws
+ * {@link FileError} with the line and column if it is invalid.
  */
 export function keepOwnExperiment(root: string, file: string, text: string): string {
   parseExperiment(file, text, null);
@@ -45,12 +52,12 @@ export function keepOwnExperiment(root: string, file: string, text: string): str
   return name;
 }
 
-/** Its results stay. */
+/** Removes a user's experiment but keeps its results. */
 export function removeOwnExperiment(root: string, name: string): void {
   rmSync(ownFile(root, name));
 }
 
-/** One's own, or one that comes with the lab. Throws {@link FileError}. */
+/** Loads a user's or built-in experiment by name. Throws {@link FileError}. */
 export function namedExperiment(root: string, name: string): NamedExperiment {
   if (!ownExperiments(root).includes(name)) return readExperiment(shippedExperimentFile(name));
   const file = ownFile(root, name);
@@ -64,8 +71,9 @@ function ownFile(root: string, name: string): string {
 }
 
 /**
- * `My study.yml` -> `my-study`, which is also what the folder of its results is called. Where that leaves letters or digits out, a hash of the
- * whole name tells the file from others: `Studie über 選挙.yaml` -> `studie-uber-f1f60325`.
+ * Derives the experiment's name, which is also its results folder: `My study.yml` -> `my-study`. If letters
+ * or digits are lost, a hash of the full name keeps it unique: `Studie über 選挙.yaml` ->
+ * `studie-uber-f1f60325`.
  */
 function nameOf(file: string): string {
   const said = file

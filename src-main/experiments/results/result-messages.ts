@@ -1,4 +1,4 @@
-/** What the lab and a process that reads or runs experiments say to each other over IPC. */
+/** IPC messages between the lab and the child process that reads or runs experiments. */
 import type { ListedClaim } from '../model/claim.ts';
 import type {
   ExperimentSummary,
@@ -10,34 +10,37 @@ import type {
   TrialEngine,
 } from '../model/results.ts';
 
-/** Question -> what is asked for and the answer. */
+/** The parameters and the result type of each query. */
 export interface ResultsQuestions {
-  /** The experiments that come with the lab, then one's own. */
+  /** Lists the built-in experiments, followed by the user's. */
   experiments: { params: object; answer: ExperimentSummary[] };
-  /** Keeps a file of one's own, which makes it one of them. */
+  /** Stores a user's experiment file and adds it to the list. */
   keep: { params: { file: string; text: string }; answer: ExperimentSummary };
-  /** Makes an experiment of ranges of election timeouts, and keeps it likewise. */
+  /** Generates and stores an experiment that compares election timeout ranges. */
   compareTimeouts: { params: { ranges: readonly TimeoutRange[] }; answer: ExperimentSummary };
   remove: { params: { name: string }; answer: object };
-  /** The newest first. */
+  /** Lists all results, newest first. */
   results: { params: object; answer: ResultsSummary[] };
-  /** `reference`: the point that the others are compared with; the first one, if absent. */
+  /** `reference` is the point that the others are compared with. Defaults to the first. */
   outcome: { params: { id: ResultsId; reference?: number | undefined }; answer: ResultsOutcome };
   trials: { params: { id: ResultsId; measures: readonly string[] }; answer: PointTrials[] };
   claims: { params: object; answer: ListedClaim[] };
-  /** The file of a trial's trace; a simulated trial that has none is run once more. */
+  /** Returns the path of a trial's trace. A simulated trial without a trace is run again to record one. */
   trace: { params: { id: ResultsId; point: number; trial: number }; answer: string };
 }
 export type QuestionName = keyof ResultsQuestions;
 
-/** An experiment by its name, results that are to go on, or claims by their ids: in the simulation as far as that can be; none named: all. */
+/**
+ * What to run: an experiment by name, interrupted results to resume, or claims by id. Claims are simulated
+ * where possible, and an empty list means all claims.
+ */
 export type RunOrder =
   | { readonly name: string; readonly engine: TrialEngine; readonly trials: number }
   | { readonly id: ResultsId }
   | { readonly claims: readonly string[] };
 
 export type ToExperimenter =
-  /** `root`: the folder of all results. */
+  /** `root` is the root folder of all results. */
   | {
       readonly kind: 'ask';
       readonly id: number;
@@ -46,7 +49,7 @@ export type ToExperimenter =
       readonly params: object;
     }
   | { readonly kind: 'run'; readonly root: string; readonly order: RunOrder }
-  /** What is done stays done. */
+  /** Stops the experiment. Completed trials are kept. */
   | { readonly kind: 'stop' };
 
 export type FromExperimenter =

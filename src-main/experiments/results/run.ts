@@ -1,4 +1,4 @@
-/** Runs an experiment or claims that a window asked for, as `lab experiment` does. */
+/** Runs an experiment or claims for a window, as `quorum-lab experiment` does. */
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { claimFiles, needsProcesses } from '../claims/claim-file.ts';
@@ -21,7 +21,7 @@ export interface OrderedRun {
   readonly root: string;
   readonly order: RunOrder;
   readonly signal: AbortSignal;
-  /** Where claims run, called again for each of their experiments. */
+  /** Called when an experiment starts. For claims, it is called once per experiment. */
   readonly begun: (id: ResultsId, engine: TrialEngine) => void;
   readonly progress: (at: ExperimentProgress) => void;
 }
@@ -32,7 +32,7 @@ interface Planned {
   readonly folder: string;
 }
 
-/** Resolves when all is done or it was ended. Rejects with a sentence when it cannot be run. */
+/** Resolves when the work is complete or aborted. Rejects with a user-facing message if it cannot run. */
 export async function runOrder(run: OrderedRun): Promise<void> {
   const { root, order, signal, begun, progress } = run;
   if ('claims' in order) return measureClaims(run, order.claims);
@@ -69,7 +69,7 @@ async function measureClaims(
 
 function fresh(root: string, { name, engine, trials }: Extract<RunOrder, { name: string }>): Planned {
   const { experiment: read, text } = namedExperiment(root, name);
-  // Few trials tell only the quantiles that they can.
+  // Drop the quantiles that need more trials than were requested.
   const quantiles = read.quantiles.filter((percent) => valuesNeeded(percent / 100) <= trials);
   const experiment = { ...withEngine(read, engine), trials, quantiles };
   const flaw = quantiles.length === 0 ? flawOfTrials(trials, { quantiles: [50] }) : undefined;
@@ -77,7 +77,7 @@ function fresh(root: string, { name, engine, trials }: Extract<RunOrder, { name:
   return { experiment, text, folder: placeFor(path.join(root, name), experiment).folder };
 }
 
-/** Results that were interrupted, with what was asked for then. */
+/** Plans the resumption of interrupted results with their original settings. */
 function goingOn(root: string, id: ResultsId): Planned {
   const folder = folderOfResults(root, id);
   const saved = new SavedResults(resultsFileIn(folder));

@@ -1,4 +1,4 @@
-/** Reads a results file, whoever may be writing it. */
+/** Reads a results file, which another process may still be writing. */
 import { existsSync, statSync } from 'node:fs';
 import { z } from 'zod';
 import { recorderAlive } from '../../runtime/liveness.ts';
@@ -22,17 +22,17 @@ const headSchema = z.object({
 });
 const labelsSchema = z.record(z.string(), z.union([z.string(), z.number(), z.boolean()]));
 
-/** A point gives a window no more trials one by one. */
+/** The maximum number of individual trials per grid point that are sent to a window. */
 const TRIALS_LISTED_MAX = 20_000;
 
 export class SavedResults {
   readonly file: string;
   readonly head: z.infer<typeof headSchema>;
-  /** What it was last asked to run; undefined in files of a time when that was not noted. */
+  /** The settings of the most recent run. Undefined in older files. */
   readonly asked: Asked | undefined;
   readonly #database: SqliteDatabase;
 
-  /** Throws a sentence when the file is not there or is none of ours. */
+  /** Throws a user-facing error if the file is missing or is not a results file. */
   constructor(file: string) {
     this.file = file;
     if (!existsSync(file)) throw new Error(`There are no results at ${file}; they may have been removed.`);
@@ -48,7 +48,7 @@ export class SavedResults {
     }
   }
 
-  /** The parameters of every point, in order. */
+  /** The parameters of every grid point, in order. */
   get points(): { labels: Record<string, Label>; counted: number | null }[] {
     const rows = this.#database
       .prepare('SELECT parameters, trials FROM point ORDER BY point')
@@ -60,12 +60,12 @@ export class SavedResults {
     }));
   }
 
-  /** What happened at each point, as the text of a scenario. */
+  /** The scenario text of each grid point. */
   get scenarios(): string[] {
     return this.#database.prepare('SELECT scenario FROM point ORDER BY point').pluck().all() as string[];
   }
 
-  /** That has trials; null where none has. */
+  /** The index of the first grid point that has trials, or null if none has. */
   get firstPoint(): number | null {
     return this.#database.prepare('SELECT min(point) FROM trial').pluck().get() as number | null;
   }
@@ -95,8 +95,10 @@ export class SavedResults {
   }
 
   /**
-   * Trials one by one, the first ones where there are very many.
-   * @param counted how many of the point's trials its figures are made of; null while some are missing: all
+   * Returns the individual trials of a grid point, truncated if there are very many.
+   *
+   * @param counted The number of trials included in the statistics, or null to include all while the
+   *   experiment is incomplete.
    */
   trials(point: number, counted: number | null, measures: readonly string[]): PointTrials {
     const last = counted ?? TRIALS_MAX;

@@ -1,4 +1,4 @@
-/** An experiment as its results have it, whatever has become of the files that it was made of. */
+/** Reconstructs an experiment from its results file, independently of its source files. */
 import { readKeptScenario } from '../../scenarios/scenario.ts';
 import { withEngine, withPoints, type Experiment } from '../trials/experiment.ts';
 import { experimentFields } from '../trials/experiment-fields.ts';
@@ -7,7 +7,10 @@ import { combinationsOf } from '../trials/parameters.ts';
 import { readYaml } from '../../scenarios/yaml-file.ts';
 import type { SavedResults } from './saved-results.ts';
 
-/** By its own engine and seed. Throws a sentence where this version of the lab reads its text no more. */
+/**
+ * Returns the experiment with its recorded engine and seed. Throws a user-facing error if this version cannot
+ * parse its text.
+ */
 export function storedExperiment({
   file,
   head,

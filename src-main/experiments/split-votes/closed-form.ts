@@ -1,25 +1,31 @@
-/** How often a first election splits, without running it (Ongaro, Consensus: Bridging Theory and Practice, §9.2). */
+/**
+ * A closed-form model of the split-vote rate in a first election (Ongaro, Consensus: Bridging Theory and
+ * Practice, §9.2).
+ */
 import { binomialAtLeast } from '../statistics/binomial.ts';
 
 export interface FirstElection {
   readonly servers: number;
-  /** How many of these are up. */
+  /** The number of servers that are running. */
   readonly alive: number;
-  /** One-way latency, as a share of the range from which election timeouts are drawn. */
+  /** The one-way latency, as a fraction of the width of the election timeout range. */
   readonly latency: number;
 }
 
 /**
- * The share of elections that split their votes, where all timers begin at once, every message takes equally long, and any server may win. Nobody
- * gets a majority when so many stand before they hear of the first one that too few votes are left for it: their timeouts lie within one latency
- * of the earliest, and how many do is binomial.
+ * Returns the probability of a split vote, assuming that all timers start together, all messages take the
+ * same time, and any server can win. A split occurs if so many servers time out within one latency of the
+ * earliest that it cannot get a majority. The number of such servers is binomially distributed.
  */
 export function splitShare({ servers, alive, latency }: FirstElection): number {
   const candidates = alive - Math.floor(servers / 2) + 1;
   return binomialAtLeast(alive, latency, candidates - 1);
 }
 
-/** Terms that it takes to elect a leader, on average, if each splits with this share. */
+/**
+ * Returns the expected number of terms needed to elect a leader, given the probability of a split in each
+ * term.
+ */
 export function termsExpected(split: number): number {
   return 1 / (1 - split);
 }
