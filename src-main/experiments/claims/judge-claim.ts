@@ -46,7 +46,8 @@ function verdictOf(
     ({ form, figures }) =>
       form.is !== undefined && (figures.length === 0 || figures.some(({ met }) => met === null)),
   );
-  if (untold !== undefined) return said('unknown', failure ?? `no trial tells "${untold.form.text}"`);
+  if (untold !== undefined)
+    return said('unknown', failure ?? `no trial produced a value for "${untold.form.text}"`);
   const missed = judged.filter(({ figures }) => figures.some(({ met }) => met === false));
   const broken = missed.find(({ form }) => form.elseOnlyWhen === undefined);
   const wrong = broken?.figures.find(({ met }) => met === false);
@@ -58,9 +59,8 @@ function verdictOf(
 }
 
 function whatIsWrong({ text, at, value, unit, wanted }: ClaimFigure): string {
-  const measured =
-    value === null ? 'trials were given up before it came' : `${shortened(value)} ${unit}`.trim();
-  return `${text}${at === '' ? '' : ` (${at})`}: ${measured}, not ${wanted ?? ''}`;
+  const measured = value === null ? 'the trials timed out' : `${shortened(value)} ${unit}`.trim();
+  return `${text}${at === '' ? '' : ` (${at})`}: ${measured}, expected ${wanted ?? ''}`;
 }
 
 /** Rounds to three significant digits, but keeps all digits before the decimal point. */

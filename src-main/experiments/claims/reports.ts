@@ -67,7 +67,7 @@ export function claimReports(experiments: string): ListedClaim[] {
     return {
       ...listed,
       verdict: 'unknown',
-      when: 'it was not measured yet',
+      when: 'not measured yet',
       measured: [],
       command: commandFor(claim.id),
       measuredAt: null,

@@ -1,63 +1,64 @@
 /** The definition of each measure, used to generate the table in the manual. */
 export const MEANINGS = {
-  leaderless: 'from the last moment at which a leader could commit to the next commit by anybody',
-  election: 'from the same moment until another leader took office: `detection` and `campaign` together',
-  detection: 'until the first candidacy after the loss',
-  campaign: 'from there until a leader took office',
+  leaderless: 'from the last time a leader could commit to the next commit by any node',
+  election:
+    'from the last time a leader could commit until a new leader is elected: `detection` plus `campaign`',
+  detection: 'from the loss of the leader until the first node becomes a candidate',
+  campaign: 'from the first candidacy until a leader is elected',
   firstCommit:
-    "from the new leader's taking office until its commit index first rose, if there was anything to commit",
+    "from the new leader's election until its commit index first advances, if there is anything to commit",
   downtime:
     'the longest wait between two acknowledgements around the election, counting only time in which an operation was in flight',
   outage:
-    'from the loss until an operation that was begun after it was acknowledged; where nobody leads, from the last fault on',
+    'from the loss of the leader (in basic Paxos, from the last fault) until an operation that started afterwards is acknowledged',
   splitVotes:
-    'terms of that election in which two or more stood and nobody won; `splitVoteRate` is the share of trials with any',
-  termsWithoutLeader: 'terms of that election in which somebody stood and nobody won',
-  commitLatency: 'from when a write was due to its answer, the median in a trial',
-  commitLatencyP99: 'its 99th percentile',
-  throughput: 'so many of these writes a second',
+    'terms of that election with two or more candidates and no winner; `splitVoteRate` is the fraction of trials with at least one',
+  termsWithoutLeader: 'terms of that election with at least one candidate and no winner',
+  commitLatency: 'the median time in a trial from when a write was scheduled to its reply',
+  commitLatencyP99: 'the 99th percentile of the same times',
+  throughput: 'acknowledged writes per second',
   lostWrites:
-    "acknowledged writes that are neither in the last leader's log nor behind a snapshot of it; where nobody leads, the log is that of the server that knows most as committed",
-  messagesPerCommand: 'messages between servers, answers among them',
-  bytesPerCommand: 'their size',
+    "acknowledged writes that are in neither the last leader's log nor its snapshot; basic Paxos uses the log of the server with the highest commit index",
+  messagesPerCommand: 'messages between servers, including replies',
+  bytesPerCommand: 'the size of those messages',
   syncsPerCommand:
-    'writes to disk that were waited for (one `fsync` each), of all servers; under a leader, those that changed a log',
-  ballotsPerDecision: 'ballots that were begun; under a leader, one for each attempt to lead',
+    'synchronous disk writes (one `fsync` each) on all servers; with a leader, only those that changed a log',
+  ballotsPerDecision: 'ballots started; with a leader, one for each attempt to become leader',
   proposers:
-    'servers that proposed commands which were chosen; what a new leader proposes again is still of the one who proposed it first',
+    'servers that proposed commands that were chosen; a command that a new leader proposes again counts for its original proposer',
   electedBehind:
-    'committed entries that the next leader lacked when it stood; in Raft nobody who lacks one can win',
-  messagesPerHeartbeat:
-    '`AppendEntries` without entries and their answers, for each time that a heartbeat was due',
-  bytesPerHeartbeat: 'their size',
-  messagesPerDecision: 'the other messages of replication',
-  bytesPerDecision: 'their size',
+    'committed entries that the next leader lacked when it became a candidate; in Raft, a node that lacks any cannot win',
+  messagesPerHeartbeat: 'empty `AppendEntries` messages and their replies, per heartbeat interval',
+  bytesPerHeartbeat: 'the size of those messages',
+  messagesPerDecision: 'all other replication messages',
+  bytesPerDecision: 'the size of those messages',
   messagesPerElection:
-    'requests for votes or promises and their answers since the last loss, up to the term that the next leader won; where votes were split, all of them',
-  bytesPerElection: 'their size',
+    'vote or promise requests and their replies, from the loss of the leader up to the term that the next leader won, including terms with split votes',
+  bytesPerElection: 'the size of those messages',
   messagesPerLeaderChange:
-    'the same, and what the next leader was taught before it could lead: in Paxos that can be much, because anybody may win',
-  bytesPerLeaderChange: 'their size',
-  electionRoundTrips: "from a timer's end to the last new leader's taking office",
-  recoveryRoundTrips: 'on to its first commit',
+    'the election messages plus the catch-up messages that the next leader needed; in Paxos these can be many, because any node may win',
+  bytesPerLeaderChange: 'the size of those messages',
+  electionRoundTrips: 'from the election timeout until the last new leader is elected',
+  recoveryRoundTrips: "from the election timeout until that leader's first commit",
   commitRoundTrips:
-    "from a client's call to its answer, the median in a trial; the way from the client to the leader and back comes on top",
-  toleratedFailures: "the most servers that were down from a write's call to its answer",
+    "the median in a trial, from a client's request to its reply, not counting the round trip between the client and the leader",
+  toleratedFailures:
+    'the largest number of servers that were down for the whole duration of an acknowledged write',
   catchUp:
-    'from the end of the last fault, or the start of the last server that was down, until every server that runs at the end had applied what was committed by then',
+    'from the end of the last fault, or the restart of the last server that was down, until every server running at the end has applied all entries committed by then',
   staleness:
-    'the longest time from the commit of the first entry that a stale read did not know to its answer',
-  syncsPerDecision: 'writes to disk that were waited for, of all servers',
-  logSyncsPerDecision: 'those of them that changed a log, and not a vote or a promise alone',
-  snapshots: 'how many the servers saved',
-  entriesPerSnapshot: 'on one server, on the average',
+    'the longest time from the commit of the first entry that a stale read missed to the reply to that read',
+  syncsPerDecision: 'synchronous disk writes on all servers',
+  logSyncsPerDecision: 'the synchronous disk writes that changed a log, not only a vote or a promise',
+  snapshots: 'the number of snapshots that the servers saved',
+  entriesPerSnapshot: 'the average number of entries between two snapshots on one server',
   logGaps:
-    'places where a server took an entry and lacked the one before it: usual in Paxos; what comes later into such a gap makes none',
+    'times that a server accepted an entry while lacking the previous one, which is normal in Paxos; filling a gap later does not count',
   slotsRecovered:
-    'slots that a new leader proposed again, because nobody could say whether they were chosen; in Raft there are none',
+    'slots that a new leader proposed again because it could not know whether they were chosen; always 0 in Raft',
   noOps:
-    'in Raft the first entry of each leader, in Paxos one for each slot that nobody had accepted anything for',
-  redirections: 'requests that a server refused because another one leads, and said which',
+    'in Raft, the first entry of each leader; in Paxos, one for each slot in which no server had accepted a value',
+  redirections: 'requests that a server rejected with a redirect to the leader',
 } as const;
 
 export type MeasureId = keyof typeof MEANINGS;

@@ -27,7 +27,7 @@ const SILENT: readonly FaultField[] = [
 ];
 
 export function needsLostLeader({ steps, cluster }: Scenario): string | undefined {
-  if (cluster.nodes < 2) return 'a cluster of one has nobody to take over';
+  if (cluster.nodes < 2) return 'a single-node cluster has no other node to take over';
   const all = everyStep(steps);
   if (all.some((step) => DEPOSING.some((field) => step[field] !== undefined))) return undefined;
   const faults = all.map(faultIn).filter((fault) => fault !== undefined);
@@ -42,11 +42,11 @@ export function needsLostLeader({ steps, cluster }: Scenario): string | undefine
     return HARMLESS.includes(field) || (isOnFollower && (isSticky || SILENT.includes(field)));
   });
   if (harmless.length < faults.length) return undefined;
-  if (faults.length === 0) return 'no step takes a leader away; add one such as "kill: leader"';
+  if (faults.length === 0) return 'no step removes the leader; add one such as "kill: leader"';
   // With CheckQuorum, a leader steps down if it loses too many followers.
   const isRepeated = faults.length > 1 || all.some(({ repeat }) => repeat !== undefined);
   if (checkQuorum && (isRepeated || cluster.nodes === 2)) return undefined;
-  return 'its faults leave the leader in office; add a step such as "kill: leader"';
+  return 'its faults do not remove the leader; add a step such as "kill: leader"';
 }
 
 function namesOfFollowers({ let: names = {} }: ScenarioStep): string[] {
@@ -63,11 +63,11 @@ export function needsOperations({ steps, workload }: Scenario): string | undefin
   );
   return workload.clients > 0 || calls
     ? undefined
-    : 'no client does anything; add a workload such as { clients: 8 }';
+    : 'there are no client operations; add a workload such as { clients: 8 }';
 }
 
 export function needsSeveral({ cluster }: Scenario): string | undefined {
-  return cluster.nodes < 2 ? 'a cluster of one has nobody to speak to' : undefined;
+  return cluster.nodes < 2 ? 'a single-node cluster sends no messages between servers' : undefined;
 }
 
 export function needsWrites(scenario: Scenario): string | undefined {
@@ -84,14 +84,14 @@ export function needsReturn({ steps }: Scenario): string | undefined {
       (faultIn(step) !== undefined && step.for !== undefined) ||
       step.nemesis !== undefined,
   );
-  return returns ? undefined : 'nobody comes back; add a step such as "restart: killed" or "heal: all"';
+  return returns ? undefined : 'no node recovers; add a step such as "restart: killed" or "heal: all"';
 }
 
 export function needsStaleReads({ steps }: Scenario): string | undefined {
   const reads = everyStep(steps).some((step) => step.get?.read === 'stale');
   return reads
     ? undefined
-    : 'nobody reads stale; add a step such as "get: { key: x, read: stale, node: n2 }"';
+    : 'there are no stale reads; add a step such as "get: { key: x, read: stale, node: n2 }"';
 }
 
 export function needsSnapshots({ steps, cluster }: Scenario): string | undefined {
@@ -99,5 +99,5 @@ export function needsSnapshots({ steps, cluster }: Scenario): string | undefined
   const asked = everyStep(steps).some((step) => step.snapshot !== undefined);
   return asked || snapshotEveryEntries > 0
     ? undefined
-    : 'nobody saves a snapshot; set snapshotEveryEntries, or add "snapshot: all"';
+    : 'no snapshots are taken; set snapshotEveryEntries, or add "snapshot: all"';
 }

@@ -133,7 +133,7 @@ export interface NoiseFigures {
 export const SPLITS_EXPECTED = {
   rate: 'splitVoteRateExpected',
   assumes:
-    'expected by the closed form, for a first election in which all timers begin at once, every request for votes takes equally long, and whoever is up may win',
+    'predicted by the closed-form model, which assumes a first election in which all timers start together, every vote request takes the same time, and any running server can win',
 } as const;
 
 /** A distribution described by some of its quantiles. */

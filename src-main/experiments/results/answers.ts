@@ -119,15 +119,15 @@ async function traceOfTrial(
     kept: results.read(point, trial).find(({ number }) => number === trial),
     engine: results.head.engine,
   }));
-  if (kept === undefined) throw new Error(`There is no trial ${trial} at this point.`);
+  if (kept === undefined) throw new Error(`This configuration has no trial ${trial}.`);
   const trace = kept.trace ?? traceOf(key);
   const file = path.join(folder, trace);
   if (kept.trace !== null && existsSync(file)) return file;
   if (engine !== 'simulation')
     throw new Error(
       kept.trace === null
-        ? `No trace of trial ${trial} was kept, and on processes it cannot be repeated. An experiment that says "traces: all" keeps every one.`
-        : `The trace of trial ${trial} is gone from ${file}, and on processes it cannot be repeated.`,
+        ? `The trace of trial ${trial} was not kept, and trials on real processes cannot be replayed. Set "traces: all" in the experiment to keep every trace.`
+        : `The trace of trial ${trial} is missing from ${file}, and trials on real processes cannot be replayed.`,
     );
   const recording =
     recorded.get(file) ??

@@ -14,7 +14,7 @@ const LEVELS_MAX = 3;
 export function folderOfResults(root: string, id: ResultsId): string {
   const parts = id.split('/');
   if (parts.length < 2 || parts.length > LEVELS_MAX || !parts.every((part) => PART.test(part)))
-    throw new Error(`"${id.slice(0, 80)}" names no results.`);
+    throw new Error(`"${id.slice(0, 80)}" is not a valid results id.`);
   return path.join(root, ...parts);
 }
 

@@ -67,7 +67,7 @@ export function namedExperiment(root: string, name: string): NamedExperiment {
 
 function ownFile(root: string, name: string): string {
   if (ownExperiments(root).includes(name)) return path.join(root, `${name}${ENDING}`);
-  throw new FileError(`There is no experiment "${name}" of your own; it may have been removed.`);
+  throw new FileError(`Your experiment "${name}" was not found. It may have been removed.`);
 }
 
 /**

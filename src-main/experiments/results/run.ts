@@ -54,7 +54,7 @@ async function measureClaims(
 ): Promise<void> {
   const all = claimFiles();
   const unknown = ids.find((id) => !all.some(({ claim }) => claim.id === id));
-  if (unknown !== undefined) throw new Error(`There is no claim "${unknown}".`);
+  if (unknown !== undefined) throw new Error(`Unknown claim "${unknown}".`);
   const engine = 'simulation';
   const chosen = ids.length === 0 ? all : all.filter(({ claim }) => ids.includes(claim.id));
   const claims = claimsBy(chosen, engine);
