@@ -1,4 +1,4 @@
-/** Counts how often first elections split, and holds that against the closed form. */
+/** Counts split votes in simulated first elections and compares the rate with the closed-form model. */
 import path from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { threadEntry } from '../../simulation/campaign/children.ts';
@@ -6,7 +6,7 @@ import { binomialInterval } from '../statistics/binomial.ts';
 import { splitShare, termsExpected, type FirstElection } from './closed-form.ts';
 import type { SplitDelivery, SplitOrder } from './split-messages.ts';
 
-/** From a comfortable network to one where nearly every other election splits. */
+/** The configurations to check, from a fast network to one where nearly half of the elections split. */
 export const CHECKED: readonly FirstElection[] = [
   { servers: 5, alive: 4, latency: 0.01 },
   { servers: 5, alive: 4, latency: 0.1 },
@@ -20,10 +20,13 @@ export interface CountedSplits extends FirstElection {
   readonly trials: number;
   readonly splits: number;
   readonly splitVoteRate: number;
-  /** By the closed form; and how many terms an election then takes on average. */
+  /**
+   * The rate that the closed-form model predicts. `termsExpected` is the resulting mean number of terms per
+   * election.
+   */
   readonly expected: number;
   readonly termsExpected: number;
-  /** Which shares the count goes with, exactly, with 99.9 % confidence. */
+  /** The exact 99.9% confidence interval of the measured rate. */
   readonly from: number;
   readonly to: number;
   readonly holds: boolean;
@@ -32,7 +35,11 @@ export interface CountedSplits extends FirstElection {
 const CONFIDENCE = 0.999;
 const ORDER_TRIALS = 1_000;
 
-/** Trial n goes by seed n. @param tell hears of each cluster as it is done */
+/**
+ * Runs the trials for each configuration. Trial n uses seed n.
+ *
+ * @param tell Called with each configuration's result as it finishes.
+ */
 export async function countSplits(
   trials: number,
   threads: number,
@@ -74,11 +81,11 @@ function judged(election: FirstElection, trials: number, splits: number): Counte
   };
 }
 
-/** One thread. */
+/** A worker thread that counts split votes. */
 class Counter {
   readonly #worker = new Worker(threadEntry(path.join(import.meta.dirname, 'worker.ts'), 'split-votes'));
 
-  /** Works off orders until there are none. @returns how many elections split */
+  /** Processes batches until none are left, and returns the number of split elections. */
   async work(orders: Iterator<SplitOrder>): Promise<number> {
     let splits = 0;
     for (let next = orders.next(); next.done !== true; next = orders.next())

@@ -1,4 +1,4 @@
-/** The first election of a simulated cluster whose timers begin at the same moment, up to the point where its first term is decided. */
+/** Simulates the first term of a cluster whose timers all start at the same time. */
 import { PROTOCOLS } from '../../consensus/protocols.ts';
 import { Simulation } from '../../simulation/engine/simulation.ts';
 import { SCHEDULE_FORMAT, SCHEDULE_VERSION, type Schedule } from '../../simulation/schedule/schedule.ts';
@@ -6,10 +6,15 @@ import type { EventPayload } from '../../trace/model/events.ts';
 import type { FirstElection } from './closed-form.ts';
 
 const MS = 1e6;
-/** Timeouts are drawn from [RANGE_MS, 2 RANGE_MS): any latency is far shorter than the shortest of them. */
+/**
+ * Timeouts are picked from [RANGE_MS, 2 * RANGE_MS), so that every latency is much shorter than the shortest
+ * timeout.
+ */
 const RANGE_MS = 100;
 
-/** Whether its votes were split: somebody stands in the second term before anybody has won the first. */
+/**
+ * True if the vote is split, meaning that a node starts the second term before any node has won the first.
+ */
 export function firstElectionSplits(election: FirstElection, seed: number): boolean {
   let outcome: boolean | undefined;
   const listener = (event: EventPayload): void => {
@@ -42,7 +47,7 @@ function scheduleOf({ servers, alive, latency }: FirstElection, seed: number): S
     voters,
     environment: { links, clientLinks: links, writeNs: { min: 0, max: 0 }, turnNs: 0, drift: 0 },
     clients: [],
-    // Before the first timer runs out.
+    // Kill the extra nodes before the first timer fires.
     actions: voters.slice(alive).map((node) => ({ kind: 'fault', atNs: 0, fault: { type: 'kill', node } })),
     stable: null,
     untilNs: Number.MAX_SAFE_INTEGER,

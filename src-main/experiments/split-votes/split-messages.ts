@@ -1,13 +1,13 @@
 import type { FirstElection } from './closed-form.ts';
 
-/** To a thread: elections of these seeds, please. */
+/** A request to a worker thread to simulate elections with `count` consecutive seeds. */
 export interface SplitOrder {
   readonly election: FirstElection;
   readonly firstSeed: number;
   readonly count: number;
 }
 
-/** From a thread: how many of them split. */
+/** A worker thread's reply with the number of split elections. */
 export interface SplitDelivery {
   readonly splits: number;
 }

@@ -1,4 +1,4 @@
-/** The entry of a thread that counts split votes. */
+/** Entry point of the worker thread that counts split votes. */
 import { parentPort } from 'node:worker_threads';
 import { firstElectionSplits } from './first-election.ts';
 import type { SplitDelivery, SplitOrder } from './split-messages.ts';

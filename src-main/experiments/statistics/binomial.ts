@@ -1,7 +1,10 @@
-/** The binomial distribution, exactly: how likely counts are, and which shares a count goes with. */
+/** Exact tail probabilities and confidence intervals for the binomial distribution. */
 import type { Interval } from './quantiles.ts';
 
-/** How likely at least `successes` of `trials` are, where each succeeds with `chance`. */
+/**
+ * Returns the probability of at least `successes` in `trials`, where each trial succeeds with probability
+ * `chance`.
+ */
 export function binomialAtLeast(trials: number, chance: number, successes: number): number {
   if (successes <= 0) return 1;
   if (successes > trials) return 0;
@@ -9,8 +12,8 @@ export function binomialAtLeast(trials: number, chance: number, successes: numbe
 }
 
 /**
- * Every share that does not make the count, or one further off, less likely than half of what confidence leaves (Clopper & Pearson, 1934).
- * It holds the true share at least that often.
+ * Returns the exact confidence interval for a proportion (Clopper & Pearson, 1934). It contains the true
+ * proportion with probability at least `confidence`.
  */
 export function binomialInterval(successes: number, trials: number, confidence: number = 0.95): Interval {
   const tail = (1 - confidence) / 2;
@@ -24,7 +27,7 @@ export function binomialInterval(successes: number, trials: number, confidence: 
 
 const BISECTIONS = 60;
 
-/** The smallest share from which on it holds. */
+/** Finds by bisection the smallest proportion for which `holds` is true. */
 function shareWhere(holds: (share: number) => boolean): number {
   let low = 0;
   let high = 1;
@@ -36,11 +39,14 @@ function shareWhere(holds: (share: number) => boolean): number {
   return (low + high) / 2;
 }
 
-/** The regularised incomplete beta function I_x(a, b), by its continued fraction (NIST Handbook, 8.17.22). */
+/**
+ * The regularised incomplete beta function I_x(a, b), evaluated as a continued fraction (NIST Handbook,
+ * 8.17.22).
+ */
 export function incompleteBeta(x: number, a: number, b: number): number {
   if (x <= 0) return 0;
   if (x >= 1) return 1;
-  // The fraction is quick on this side of the middle only.
+  // The continued fraction converges quickly only for small x, so use symmetry otherwise.
   if (x > (a + 1) / (a + b + 2)) return 1 - incompleteBeta(1 - x, b, a);
   const front = Math.exp(logGamma(a + b) - logGamma(a) - logGamma(b) + a * Math.log(x) + b * Math.log1p(-x));
   return (front / a) * betaFraction(x, a, b);
@@ -50,7 +56,10 @@ const TERMS_MAX = 10_000;
 const PRECISION = 1e-15;
 const TINY = 1e-300;
 
-/** From the front (Lentz's method): numerators and denominators stay within what a number holds. */
+/**
+ * Evaluates the continued fraction with Lentz's method, which avoids overflow in the numerators and
+ * denominators.
+ */
 function betaFraction(x: number, a: number, b: number): number {
   let upper = 1;
   let lower = 1 / notNothing(1 - ((a + b) * x) / (a + 1));
@@ -75,10 +84,10 @@ function notNothing(value: number): number {
 }
 
 const HALF_LOG_TAU = 0.5 * Math.log(2 * Math.PI);
-/** From here on four terms of Stirling's series are exact to the last digits. */
+/** From this value up, the truncated Stirling series is accurate to double precision. */
 const STIRLING_FROM = 12;
 
-/** The logarithm of the gamma function for x > 0, by Stirling's series (NIST Handbook, 5.11.1). */
+/** The logarithm of the gamma function for x > 0, using Stirling's series (NIST Handbook, 5.11.1). */
 export function logGamma(x: number): number {
   let shift = 0;
   let at = x;

@@ -3,10 +3,10 @@ import { ascending, quantile, type Interval } from './quantiles.ts';
 const RESAMPLES = 2_000;
 
 /**
- * The percentile bootstrap interval of any figure of some values: what it comes to in resamples, drawn with replacement. The same stream of
- * random numbers gives the same interval. For quantiles `quantileInterval` is exact and quicker.
+ * Returns the percentile bootstrap interval of a statistic, by resampling with replacement. The same random
+ * stream gives the same interval. For quantiles, `quantileInterval` is exact and faster.
  *
- * @param random uniform in [0, 1)
+ * @param random Returns uniform values in [0, 1).
  */
 export function bootstrapInterval(
   values: ArrayLike<number>,

@@ -1,6 +1,6 @@
-/** Distribution functions of measured values, and how two of them differ. Values come sorted. */
+/** Empirical distribution functions and two-sample tests. All inputs must be sorted. */
 
-/** The share of the values that are at most `value`: the empirical distribution function. */
+/** The empirical distribution function: returns the fraction of values that are at most `value`. */
 export function shareUpTo(sorted: ArrayLike<number>, value: number): number {
   return countUpTo(sorted, value) / sorted.length;
 }
@@ -18,11 +18,11 @@ function countUpTo(sorted: ArrayLike<number>, value: number): number {
 
 export interface CurvePoint {
   readonly value: number;
-  /** The share of values that are at most this one. */
+  /** The fraction of values that are at most `value`. */
   readonly share: number;
 }
 
-/** The distribution function as a curve of at most so many points, the first and the last value among them. */
+/** Samples the distribution function at up to `pointsMax` points, including the first and last values. */
 export function distributionCurve(sorted: ArrayLike<number>, pointsMax: number = 200): CurvePoint[] {
   const { length } = sorted;
   const points = Math.min(length, pointsMax);
@@ -33,13 +33,13 @@ export function distributionCurve(sorted: ArrayLike<number>, pointsMax: number =
 }
 
 export interface Difference {
-  /** The largest distance between the two distribution functions, 0..1. */
+  /** The largest distance between the two distribution functions, from 0 to 1. */
   readonly distance: number;
-  /** How often two samples of one distribution would differ so much, for large samples. */
+  /** The asymptotic p-value. */
   readonly chance: number;
 }
 
-/** The two-sample test of Kolmogorov and Smirnov. */
+/** The two-sample Kolmogorov–Smirnov test. */
 export function kolmogorovSmirnov(one: ArrayLike<number>, other: ArrayLike<number>): Difference {
   let distance = 0;
   for (const values of [one, other])
@@ -48,13 +48,13 @@ export function kolmogorovSmirnov(one: ArrayLike<number>, other: ArrayLike<numbe
       distance = Math.max(distance, Math.abs(shareUpTo(one, value) - shareUpTo(other, value)));
     }
   const size = Math.sqrt((one.length * other.length) / (one.length + other.length));
-  // Stephens' correction brings the limit close to samples of a few dozen.
+  // Stephens' correction makes the asymptotic distribution accurate for samples of a few dozen values.
   return { distance, chance: kolmogorovTail((size + 0.12 + 0.11 / size) * distance) };
 }
 
-/** How likely the limit distribution exceeds x (Kolmogorov, 1933). */
+/** Returns the probability that the Kolmogorov distribution exceeds x (Kolmogorov, 1933). */
 export function kolmogorovTail(x: number): number {
-  // Below this it is 1 to twelve digits, and the series alternates for long.
+  // Below this threshold the result is 1 to twelve digits, and the series converges slowly.
   if (x < 0.2) return 1;
   let sum = 0;
   for (let term = 1; term <= 100; term++) {
@@ -66,8 +66,8 @@ export function kolmogorovTail(x: number): number {
 }
 
 /**
- * The largest distance to a distribution of which only some quantiles are known (share -> value), looked at where they lie. That is the least
- * that the distance of Kolmogorov and Smirnov can be: what happens between two known quantiles is not guessed.
+ * Returns the largest distance to a distribution of which only some quantiles are known, evaluated at those
+ * quantiles. This is a lower bound on the Kolmogorov–Smirnov distance, because nothing is interpolated.
  */
 export function distanceToQuantiles(sorted: ArrayLike<number>, known: readonly CurvePoint[]): number {
   return known.reduce(
@@ -77,13 +77,16 @@ export function distanceToQuantiles(sorted: ArrayLike<number>, known: readonly C
 }
 
 export interface Shift {
-  /** How likely a value of `one` is the larger of two, one from each, ties counting half: 0.5 is no difference. The effect's size. */
+  /**
+   * The effect size: the probability that a value from `one` exceeds a value from `other`, with ties counting
+   * half. 0.5 means no difference.
+   */
   readonly larger: number;
-  /** How often two samples of one distribution would be shifted so much, either way. */
+  /** The two-sided p-value. */
   readonly chance: number;
 }
 
-/** The test of Mann and Whitney, with the normal approximation, corrected for ties. */
+/** The Mann–Whitney U test, using the normal approximation with a correction for ties. */
 export function mannWhitney(one: ArrayLike<number>, other: ArrayLike<number>): Shift {
   const [n, m] = [one.length, other.length];
   let wins = 0;
@@ -110,7 +113,7 @@ function countBelow(sorted: ArrayLike<number>, value: number): number {
   return low;
 }
 
-/** The sum of t³ - t over the groups of t equal values. */
+/** Returns the sum of t³ - t over all groups of t equal values. */
 function tiesOf(one: ArrayLike<number>, other: ArrayLike<number>): number {
   const counts = new Map<number, number>();
   for (const values of [one, other])
@@ -123,7 +126,10 @@ function tiesOf(one: ArrayLike<number>, other: ArrayLike<number>): number {
   return ties;
 }
 
-/** How likely a standard normal variable lies at least so far from 0 (Abramowitz & Stegun, 7.1.26: to seven digits). */
+/**
+ * Returns the probability that a standard normal variable is at least `z` away from 0, to seven digits
+ * (Abramowitz & Stegun, 7.1.26).
+ */
 function normalTails(z: number): number {
   const t = 1 / (1 + (0.3275911 * z) / Math.SQRT2);
   const polynomial =

@@ -1,6 +1,6 @@
 /**
- * The k for which y grows as x to the power of k: the slope of the straight line through the logarithms that is nearest to them (least
- * squares). NaN where fewer than two points are known, or something is not above 0.
+ * Estimates k such that y grows as x^k, by a least-squares fit on a log-log scale. Returns NaN if there are
+ * fewer than two points or a value is not positive.
  */
 export function growthExponent(points: readonly { readonly x: number; readonly y: number }[]): number {
   const logs = points.map(({ x, y }) => ({ x: Math.log(x), y: Math.log(y) }));

@@ -1,6 +1,6 @@
 /**
- * Quantiles of measured values, and how far they can be trusted. A value that was never reached, because its trial was given up, is
- * Infinity: it has its place behind all others, and a quantile that falls on it is unknown.
+ * Quantiles and their confidence intervals. A trial that timed out has the value Infinity, so it sorts last
+ * and any quantile that falls on it is unknown.
  */
 import { binomialAtLeast } from './binomial.ts';
 
@@ -13,26 +13,35 @@ export function ascending(values: Iterable<number>): Float64Array {
   return Float64Array.from(values).sort();
 }
 
-/** The smallest value that at least this share of the values does not exceed (nearest rank); NaN without values. */
+/**
+ * Returns the nearest-rank quantile: the smallest value that at least `share` of the values do not exceed.
+ * NaN if there are no values.
+ */
 export function quantile(sorted: ArrayLike<number>, share: number): number {
   return sorted[rankOf(share, sorted.length) - 1] ?? Number.NaN;
 }
 
-/** From 1. A share of 0.1 of 10 is 1, whatever the last bit of the product says. */
+/**
+ * Returns the 1-based rank of a quantile. The epsilon guards against rounding errors, so that 0.1 of 10 is
+ * rank 1.
+ */
 function rankOf(share: number, count: number): number {
   return Math.min(count, Math.max(1, Math.ceil(share * count - 1e-9)));
 }
 
-/** So many values it takes until a quantile is not simply the smallest or the largest of them: 100 for the 99th percentile. */
+/**
+ * Returns the minimum sample size for a meaningful estimate of a quantile, such as 100 for the 99th
+ * percentile.
+ */
 export function valuesNeeded(share: number): number {
   const tail = Math.min(share, 1 - share);
   return tail <= 0 ? 1 : Math.ceil(1 / tail - 1e-9);
 }
 
 /**
- * The percentile bootstrap interval of a quantile, as infinitely many resamples would give it: a resample's quantile is at most the j-th
- * value when at least `rank` of its draws fell on the first j, and that is binomial (Efron & Tibshirani, An Introduction to the
- * Bootstrap, 1993, §13.3). Nothing is drawn, so nothing needs a seed.
+ * Returns the exact percentile bootstrap interval of a quantile, without resampling. A resample's quantile is
+ * at most the j-th value if at least `rank` of its draws are among the first j, and that count is binomial
+ * (Efron & Tibshirani, An Introduction to the Bootstrap, 1993, §13.3).
  */
 export function quantileInterval(
   sorted: ArrayLike<number>,
@@ -62,8 +71,8 @@ export function mean(values: ArrayLike<number>): number {
 }
 
 /**
- * Values so far above the middle half, by three times its width, that they ask for a look (Tukey, Exploratory Data Analysis, 1977: "far
- * out"). They stay in every figure.
+ * Returns the threshold for extreme outliers: three interquartile ranges above the upper quartile ("far out"
+ * in Tukey, Exploratory Data Analysis, 1977). Outliers are still included in all statistics.
  */
 export function farOutFrom(sorted: ArrayLike<number>): number {
   const [lower, upper] = [quantile(sorted, 0.25), quantile(sorted, 0.75)];

@@ -1,11 +1,11 @@
-/** How the trials of one point differ from those of another, measure by measure. */
+/** Compares the trials of two grid points, one measure at a time. */
 import type { Comparison } from '../model/results.ts';
 import { kolmogorovSmirnov, mannWhitney } from '../statistics/distributions.ts';
 import { quantile } from '../statistics/quantiles.ts';
 import type { TrialResult } from './trial.ts';
 import { seenTo, valuesOf } from './values.ts';
 
-/** What trials showed of a measure, sorted, and up to where all of them were seen. */
+/** A measure's sorted values, and the limit below which no trial timed out. */
 interface Sample {
   readonly values: Float64Array;
   readonly seenTo: number;
@@ -20,7 +20,7 @@ function medianOf({ values }: Sample): number | null {
   return Number.isFinite(median) ? median : null;
 }
 
-/** The trials that others are compared with. */
+/** The trials of the reference point, which other points are compared with. */
 export class Reference {
   readonly #samples: ReadonlyMap<string, Sample>;
 
@@ -28,11 +28,11 @@ export class Reference {
     this.#samples = new Map(measures.map((measure) => [measure, sampleOf(trials, measure)]));
   }
 
-  /** Null where one of the two shows nothing of the measure. */
+  /** Compares `trials` with the reference. Returns null if either has no values for the measure. */
   compare(trials: readonly TrialResult[], measure: string): Comparison | null {
     const [here, there] = [sampleOf(trials, measure), this.#samples.get(measure)];
     if (there === undefined || here.values.length === 0 || there.values.length === 0) return null;
-    // Where some were given up at one point, nobody knows what comes first beyond.
+    // Beyond the earliest timeout the order of values is unknown, so treat all of them as ties.
     const allSeenTo = Math.min(here.seenTo, there.seenTo);
     const [one, other] = [here, there].map(({ values }) =>
       values.map((value) => (value > allSeenTo ? Infinity : value)),

@@ -1,23 +1,23 @@
 import type { Experiment } from './experiment.ts';
 import type { TrialResult } from './trial.ts';
 
-/** To a thread, first of all. */
+/** The initial data passed to a worker thread. */
 export interface CrewStart {
   readonly experiment: Experiment;
-  /** Where traces go. */
+  /** The folder for traces. */
   readonly folder: string;
-  /** Where files lie that nobody keeps; whoever started the thread removes it. */
+  /** The folder for temporary files. The code that started the thread removes it. */
   readonly scratch: string;
 }
 
-/** To a thread: these trials of one point, please; `record`: with a trace of each. */
+/** A batch of trials at one grid point for a worker thread. With `record`, each trial writes a trace. */
 export interface TrialOrder {
   readonly point: number;
   readonly numbers: readonly number[];
   readonly record: boolean;
 }
 
-/** From a thread: all of an order. */
+/** A worker thread's reply with the results of one batch. */
 export interface TrialDelivery {
   readonly results: readonly TrialResult[];
 }

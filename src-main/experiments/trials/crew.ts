@@ -1,4 +1,7 @@
-/** Simulated trials over worker threads. Each depends on its seed alone, so neither their number nor their order shows in the figures. */
+/**
+ * Runs simulated trials on a pool of worker threads. Each trial depends only on its seed, so the number of
+ * threads and the order of completion do not affect the results.
+ */
 import path from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { makeScratch } from '../../runtime/scratch.ts';
@@ -7,10 +10,10 @@ import type { CrewStart, TrialDelivery, TrialOrder } from './crew-messages.ts';
 import type { TrialResult } from './trial.ts';
 
 /**
- * Works the orders off, each handed out as somebody is free. Rejects with what a thread threw.
+ * Runs all batches, giving the next one to whichever thread is free. Rejects if a thread throws.
  *
- * @param take gets the results of an order, in whatever order they are done
- * @param signal ends it at once; orders under way are lost
+ * @param take Receives the results of each batch, in order of completion.
+ * @param signal Stops immediately and discards the batches in progress.
  */
 export async function runCrew(
   start: Omit<CrewStart, 'scratch'>,
@@ -22,7 +25,7 @@ export async function runCrew(
   const left = orders[Symbol.iterator]();
   const failed = new AbortController();
   const ending = signal === undefined ? failed.signal : AbortSignal.any([failed.signal, signal]);
-  // A thread that is ended cleans up nothing.
+  // A terminated thread cannot clean up, so the pool owns the scratch folder.
   const scratch = makeScratch('trials');
   try {
     const crew = Array.from({ length: Math.min(threads, orders.length) }, () =>

@@ -1,4 +1,4 @@
-/** How many votes the closed form expects to split at a point of an experiment. */
+/** Computes the split-vote rate that the closed-form model predicts for a grid point. */
 import { z } from 'zod';
 import { withLimits } from '../../trace/model/limit-words.ts';
 import { splitShare } from '../split-votes/closed-form.ts';
@@ -7,11 +7,11 @@ import { Filling, PLACE_ALONE } from './parameters.ts';
 const election = z
   .strictObject({
     servers: z.int(withLimits('a number of servers')).min(1).max(99),
-    /** How many of these are up. */
+    /** The number of servers that are running. */
     alive: z.int(withLimits('a number of servers')).min(1).max(99),
-    /** How long a request for votes is under way, from the end of a timer. */
+    /** The time from an election timeout until the vote request arrives. */
     latencyMs: z.number(withLimits('a number of milliseconds')).gt(0),
-    /** From which timeouts are drawn. */
+    /** The range of election timeouts. */
     timeoutMs: z
       .strictObject({ min: z.number(), max: z.number() }, 'timeouts such as { min: 150, max: 300 }')
       .refine(({ min, max }) => min <= max, { error: 'the shortest timeout is not above the longest' }),
@@ -21,7 +21,7 @@ const election = z
   });
 
 const place = z.string().regex(PLACE_ALONE);
-/** As it stands in a file: each of them may be a parameter. */
+/** The schema of `closedForm` in a file. Each field may be a parameter placeholder. */
 export const electionForm = z.strictObject({
   servers: z.union([election.shape.servers, place]),
   alive: z.union([election.shape.alive, place]),
@@ -29,7 +29,7 @@ export const electionForm = z.strictObject({
   timeoutMs: z.union([election.shape.timeoutMs, place]),
 });
 
-/** From 0 to 1; a sentence where the parameters give no election. */
+/** Returns the predicted rate from 0 to 1, or an error message if the parameters are invalid. */
 export function splitsExpected(
   form: z.infer<typeof electionForm>,
   values: Readonly<Record<string, unknown>>,
@@ -39,7 +39,7 @@ export function splitsExpected(
   if (filling.unknown[0] !== undefined) return filling.unknown[0].message;
   if (!read.success) return read.error.issues[0]?.message ?? 'this is no election';
   const { servers, alive, latencyMs, timeoutMs } = read.data;
-  // Within less than a message's way everybody stands at once.
+  // If the timeout range is narrower than the latency, all servers become candidates.
   const latency = Math.min(1, latencyMs / (timeoutMs.max - timeoutMs.min));
   return splitShare({ servers, alive, latency });
 }

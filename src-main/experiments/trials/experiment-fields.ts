@@ -1,4 +1,4 @@
-/** What stands in an experiment file, before its scenarios are made. */
+/** The schema of an experiment file, before its grid is expanded into scenarios. */
 import { z } from 'zod';
 import { withLimits } from '../../trace/model/limit-words.ts';
 import { ENGINES } from '../../scenarios/judge.ts';
@@ -19,7 +19,10 @@ const trialsForm = z.union(
       .strictObject({
         atLeast: z.int().min(5, 'at least 5').max(TRIALS_MAX).default(30),
         atMost: z.int().min(5, 'at least 5').max(TRIALS_MAX),
-        /** The interval of the first measure's median is no wider than this share of it, either way. */
+        /**
+         * Stop once the confidence interval of the first measure's median is within this fraction of the
+         * median on both sides.
+         */
         medianWithin: z.number(withLimits('a share such as 0.05')).gt(0).lt(1),
       })
       .refine(({ atLeast, atMost }) => atLeast <= atMost, {
@@ -34,7 +37,9 @@ const trialsForm = z.union(
 
 const LABEL = 'in a list stand texts and numbers; values with fields are a record that names each of them';
 const label = z.union([z.string(), z.number(), z.boolean()], { error: LABEL });
-/** `007` is a text or a number, as the place says that it stands for. */
+/**
+ * A value in a grid list. `007` becomes a string or a number, depending on the field it is substituted into.
+ */
 export const gridLabel = z.union([label, z.instanceof(Typed).refine(({ value }) => value !== null)], {
   error: LABEL,
 });
@@ -63,44 +68,53 @@ export const experimentFields = z.strictObject({
   version: z.literal(1, 'this version of Quorum Lab reads experiments of version 1'),
   title: z.string().trim().min(1).max(120),
   description: z.string().default(''),
-  /** A shipped scenario by its name, a file beside this one, or the scenario itself. */
+  /** The name of a built-in scenario, a path relative to this file, or an inline scenario. */
   scenario: z.union([z.string().min(1), anyRecord], {
     error:
       'a scenario is the name of a shipped one, a file such as ./my.yaml, or a record with cluster and steps',
   }),
-  /** Laid over the scenario, record by record. */
+  /** Overrides that are deep-merged into the scenario. */
   with: anyRecord.optional(),
   grid: gridForm.optional(),
-  /** At each point of the grid. */
+  /** The number of trials per grid point. */
   trials: trialsForm.default(100),
-  /** Trial n goes by this seed plus n - 1, at every point. */
+  /** Trial n uses this seed plus n - 1 at every grid point. */
   seed: z
     .int(withLimits('a seed is a whole number'))
     .min(0)
     .max(2 ** 48)
     .default(1),
   engine: z.enum(ENGINES, `an engine is ${ENGINES.join(' or ')}`).default('simulation'),
-  /** The first one is what the experiment is about. */
+  /** The first one is the primary measure. */
   measures: z.array(measureName).min(1, 'at least one measure').max(MEASURES.size),
-  /** In per cent. */
+  /** The quantiles to report, in percent. */
   quantiles: z
     .array(z.number().gt(0, 'above 0').lt(100, 'below 100'))
     .min(1)
     .max(20)
     .default([10, 50, 90, 99]),
   traces: z.enum(['all', 'none', 'outliers'], 'traces are all, none or outliers').default('outliers'),
-  /** On processes: `memory` takes the disks' own time out of the figures, for experiments that inject how long things take. */
+  /**
+   * On real processes, `memory` removes real disk latency from the results. This suits experiments that
+   * inject their own delays.
+   */
   disks: z.enum(['real', 'memory'], 'disks are real or memory').default('real'),
-  /** Values that make no sense on processes, by parameter: points that have one are simulated or left out. */
+  /**
+   * Parameter values that are only meaningful in the simulation. Grid points with one of them are skipped on
+   * real processes.
+   */
   onlySimulated: z.record(z.string(), z.array(label)).default({}),
-  /** What the list of points is called in the JSON output. */
+  /** The name of the list of grid points in the JSON output. */
   rows: z
     .string()
     .regex(/^[a-z][A-Za-z]*$/, 'a name of letters, such as "ranges"')
     .default('points'),
-  /** Curves to lay the first measure over, and the parameter whose values they are named by. */
+  /** Published curves to compare the first measure with, and the parameter whose values select a curve. */
   published: z.strictObject({ curves: z.string(), by: z.string() }).optional(),
-  /** The election that is measured: the share of split votes that the closed form expects stands beside the counted one. */
+  /**
+   * The parameters of the measured election. The predicted split-vote rate is then reported next to the
+   * measured one.
+   */
   closedForm: electionForm.optional(),
 });
 export type ExperimentFields = z.infer<typeof experimentFields>;

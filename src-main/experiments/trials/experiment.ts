@@ -1,4 +1,7 @@
-/** Experiment files: a scenario repeated over a grid of parameters, what is measured, and how often. */
+/**
+ * Loads experiment files, which repeat a scenario over a grid of parameters and name the measures and the
+ * number of trials.
+ */
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import type { z } from 'zod';
@@ -16,11 +19,15 @@ export interface Experiment extends Omit<
   'scenario' | 'with' | 'grid' | 'published' | 'format'
 > {
   readonly points: readonly ExperimentPoint[];
-  /** Places in `points` of those to be run. */
+  /** The indexes in `points` of the grid points to run. */
   readonly chosen: readonly number[];
 }
 
-/** @param folder where the files lie that it names; null: it came alone, and may name none */
+/**
+ * Returns the schema that parses an experiment and expands its grid.
+ *
+ * @param folder The folder for resolving relative paths, or null if the file may not refer to other files.
+ */
 export function experimentSchema(folder: string | null): z.ZodType<Experiment> {
   return experimentFields.transform((fields, context): Experiment => {
     const points = pointsOf(fields, folder, context);
@@ -29,19 +36,22 @@ export function experimentSchema(folder: string | null): z.ZodType<Experiment> {
   });
 }
 
-/** What a file says, with the points that were made of it. */
+/** Combines an experiment's fields with its expanded grid points. */
 export function withPoints(fields: ExperimentFields, points: readonly ExperimentPoint[]): Experiment {
   const { scenario: _scenario, with: _with, grid: _grid, published: _published, format: _, ...rest } = fields;
   return chooseFor(fields.engine, { ...rest, points, chosen: [...points.keys()] });
 }
 
-/** Throws {@link FileError} with file, line and column. */
+/** Reads an experiment file. Throws {@link FileError} with the file, line and column. */
 export function readExperiment(file: string): { experiment: Experiment; text: string } {
   const { value, text } = readYamlFile(file, experimentSchema(path.dirname(path.resolve(file))));
   return { experiment: value, text };
 }
 
-/** `file` says where others lie that it names, unless `folder` does. Throws {@link FileError}. */
+/**
+ * Parses experiment text. Relative paths are resolved against `folder`, which defaults to the folder of
+ * `file`. Throws {@link FileError}.
+ */
 export function parseExperiment(
   file: string,
   text: string,
@@ -54,7 +64,7 @@ export function experimentFolder(): string {
   return path.join(resourceFolder(), 'experiments');
 }
 
-/** By name. */
+/** Returns the names of the built-in experiments, sorted. */
 export function shippedExperiments(): string[] {
   return readdirSync(experimentFolder())
     .filter((file) => file.endsWith('.yaml'))
@@ -62,14 +72,14 @@ export function shippedExperiments(): string[] {
     .sort();
 }
 
-/** Throws {@link FileError} for a name that is no shipped experiment. */
+/** Returns the path of a built-in experiment. Throws {@link FileError} if the name is unknown. */
 export function shippedExperimentFile(name: string): string {
   const known = shippedExperiments();
   if (known.includes(name)) return path.join(experimentFolder(), `${name}.yaml`);
   throw new FileError(`There is no experiment "${name}"; there are ${known.join(', ')}.`);
 }
 
-/** Why so many trials cannot tell a quantile that was asked for; undefined if they can. */
+/** Returns an error message if there are too few trials for a requested quantile, and undefined otherwise. */
 export function flawOfTrials(
   trials: number,
   { quantiles }: Pick<Experiment, 'quantiles'>,
@@ -84,7 +94,10 @@ export function trialsMax({ trials }: Pick<Experiment, 'trials'>): number {
   return typeof trials === 'number' ? trials : trials.atMost;
 }
 
-/** So many run before a rule to stop by is asked: as it says, and never fewer than the quantiles need. */
+/**
+ * Returns the number of trials to run before the stopping rule is first checked. It is never less than the
+ * quantiles need.
+ */
 export function trialsMin({ trials, quantiles }: Pick<Experiment, 'trials' | 'quantiles'>): number {
   if (typeof trials === 'number') return trials;
   return Math.max(trials.atLeast, ...quantiles.map((percent) => valuesNeeded(percent / 100)));
@@ -95,7 +108,10 @@ function checkQuantiles(fields: ExperimentFields, context: z.RefinementCtx): voi
   if (message !== undefined) context.addIssue({ code: 'custom', path: ['trials'], message });
 }
 
-/** As asked on the command line. Throws {@link FileError} with the reason where it cannot be done. */
+/**
+ * Switches the experiment to another engine. Throws {@link FileError} if its scenario does not support that
+ * engine.
+ */
 export function withEngine(experiment: Experiment, engine: Engine): Experiment {
   const refusing = experiment.points.find(({ scenario }) => !scenario.engines.includes(engine));
   if (refusing !== undefined)
@@ -105,7 +121,10 @@ export function withEngine(experiment: Experiment, engine: Engine): Experiment {
   return chooseFor(engine, { ...experiment, engine, chosen: [...experiment.points.keys()] });
 }
 
-/** @throws FileError if a chosen point would run on real processes and needs something that this operating system lacks */
+/**
+ * @throws FileError if a selected grid point would run on real processes and needs a feature that this
+ *   operating system lacks.
+ */
 export function assertTrialsRunHere(experiment: Experiment): void {
   if (experiment.engine !== 'process') return;
   for (const at of experiment.chosen)
@@ -128,7 +147,10 @@ function pointAt({ points }: Experiment, at: number): ExperimentPoint {
   return point;
 }
 
-/** Keeps only the points at which the parameter has one of these values. Throws {@link FileError} where there are none. */
+/**
+ * Keeps only the grid points at which the parameter has one of these values. Throws {@link FileError} if
+ * there are none.
+ */
 export function withOnly(experiment: Experiment, name: string, values: readonly string[]): Experiment {
   const known = [...new Set(experiment.points.map(({ labels }) => String(labels[name] ?? '')))];
   const unknown = values.find((value) => !known.includes(value));

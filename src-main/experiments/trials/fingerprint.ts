@@ -1,4 +1,7 @@
-/** Whether results belong to an experiment: trials of two different ones are never mixed. */
+/**
+ * Checks whether saved results belong to an experiment, so that trials of different experiments are never
+ * mixed.
+ */
 import { createHash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import type { ProtocolOptions } from '../../consensus/protocols.ts';
@@ -22,9 +25,10 @@ const OPTIONS_IN_ORDER = [
 ];
 
 /**
- * A hash over everything that the figures of a trial depend on. The number of trials, and what is made of them, is not among it.
+ * Returns a hash of everything that a trial's results depend on. It excludes the number of trials and the
+ * statistics computed from them.
  *
- * @param texts the scenario at each point, where another wording than the experiment's own is asked about
+ * @param texts The scenario text of each grid point. Defaults to the experiment's own.
  */
 export function fingerprintOf(
   { engine, seed, measures, points, disks }: Experiment,
@@ -33,13 +37,16 @@ export function fingerprintOf(
   const said = {
     ...{ engine, seed, measures },
     points: points.map(({ options }, at) => ({ text: texts[at], options: inOrder(options) })),
-    // The default goes without saying, as in files of a time when nothing was said of disks.
+    // Omit the default, so that the hash matches files written before `disks` existed.
     ...(engine === 'process' && disks === 'memory' ? { disks } : {}),
   };
   return createHash('sha256').update(JSON.stringify(said)).digest('hex');
 }
 
-/** Whether these scenarios do what those of the experiment do: the first release wrote `30.0` as `30`. */
+/**
+ * True if these scenario texts parse to the same scenarios as the experiment's. The texts can differ because
+ * the first release wrote `30.0` as `30`.
+ */
 export function meansTheSame({ points }: Experiment, texts: readonly string[]): boolean {
   return (
     texts.length === points.length &&

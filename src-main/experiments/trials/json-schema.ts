@@ -1,8 +1,8 @@
-/** The JSON Schema of experiments, for editors that complete and check while one writes. */
+/** Generates the JSON Schema for experiments, which editors use for completion and validation. */
 import { z } from 'zod';
 import { experimentFields, gridLabel, type ExperimentFields } from './experiment-fields.ts';
 
-/** Of each field of an experiment, for editors and for the manual. */
+/** Reference text for each field of an experiment, used by editors and the manual. */
 export const EXPERIMENT_WORDS: Readonly<
   Record<Exclude<keyof ExperimentFields, 'format' | 'version' | 'title'>, string>
 > = {
@@ -28,7 +28,7 @@ export const EXPERIMENT_WORDS: Readonly<
   rows: 'What the list of points is called in the JSON output.',
 };
 
-/** Values of a grid, as an editor knows them. */
+/** Overrides the JSON Schema of grid values so that editors see plain scalars. */
 export function sayLabels({
   zodSchema,
   jsonSchema,
@@ -41,7 +41,10 @@ export function sayLabels({
   Object.assign(jsonSchema, { type: ['string', 'number', 'boolean'] });
 }
 
-/** Describes what a file may hold. What depends on its scenario (whether it yields the measures) only its reader can tell. */
+/**
+ * Returns the JSON Schema for experiment files. Only the parser can check whether the scenario produces the
+ * measures.
+ */
 export function experimentJsonSchema(): object {
   const words: Readonly<Record<string, string>> = EXPERIMENT_WORDS;
   const schema = z.toJSONSchema(experimentFields, {

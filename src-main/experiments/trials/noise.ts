@@ -1,23 +1,23 @@
-/** What the machine did to a run on real processes: how late timers fired, and how much of its processors others had. */
+/** Measures machine noise during a run on real processes: timer lateness, fsync time and CPU contention. */
 import { readFileSync } from 'node:fs';
 import type { EventKind, TraceEvent } from '../../trace/model/events.ts';
 import { ascending, quantile } from '../statistics/quantiles.ts';
 import type { TrialResult } from './trial.ts';
 
 export interface Noise {
-  /** How much later than it should the nodes' timers fired; null where none did. */
+  /** How late the nodes' timers fired. Null if none fired. */
   readonly timerLateMsP50: number | null;
   readonly timerLateMsP99: number | null;
   readonly timerLateMsMax: number | null;
-  /** The median of that as a share of how long the timer was to run. */
+  /** The median lateness as a fraction of the timer's duration. */
   readonly timerLateShare: number | null;
-  /** How long the nodes waited for their disks, in the middle; null where they never did. */
+  /** The median fsync time. Null if there were no fsyncs. */
   readonly syncMsP50: number | null;
-  /** That as a share of the election timeouts; null where none was armed. */
+  /** The median fsync time as a fraction of the median election timeout. Null if either is unknown. */
   readonly syncShare: number | null;
-  /** The share of the processors' time that a host took for other guests; null where the system does not tell. */
+  /** The fraction of CPU time stolen by the hypervisor. Null if the system does not report it. */
   readonly stolen: number | null;
-  /** The share of the processors' time that anybody used; null likewise. */
+  /** The fraction of CPU time in use by any process. Null if the system does not report it. */
   readonly busy: number | null;
 }
 
@@ -28,7 +28,7 @@ export class NoiseMeter {
   readonly #lateShares: number[] = [];
   readonly #syncMs: number[] = [];
   readonly #timeoutsMs: number[] = [];
-  /** How long each node's timer is to run. */
+  /** The duration of each node's current timer. */
   readonly #armedMs = new Map<string, number>();
   readonly #begun = processorTimes();
 
@@ -66,11 +66,12 @@ interface ProcessorTimes {
   readonly stolen: number;
 }
 
-/** Since the machine came up, in ticks; undefined where there is no `/proc/stat`. */
+/** Returns CPU ticks since boot, or undefined if there is no `/proc/stat`. */
 function processorTimes(): ProcessorTimes | undefined {
   try {
     const [, ...fields] = /^cpu +(.*)$/m.exec(readFileSync('/proc/stat', 'latin1'))?.[0].split(/ +/) ?? [];
-    // user nice system idle iowait irq softirq steal; guests are counted as user.
+    // The fields are user, nice, system, idle, iowait, irq, softirq and steal. Guest time is included in
+    // user.
     const [user = 0, nice = 0, system = 0, idle = 0, waiting = 0, irq = 0, softIrq = 0, stolen = 0] =
       fields.map(Number);
     const all = user + nice + system + idle + waiting + irq + softIrq + stolen;
@@ -89,15 +90,15 @@ function sharesSince(
   return { stolen: (now.stolen - before.stolen) / all, busy: 1 - (now.idle - before.idle) / all };
 }
 
-/** Shares from which on figures are no longer those of the protocol alone. */
+/** The thresholds above which noise makes the results unreliable. */
 const MAX = { late: 0.05, sync: 0.05, stolen: 0.05, busy: 0.9 } as const;
 
-/** The medians of the trials' noise, and a sentence where it spoils the figures. */
+/** The median noise over several trials, with a warning if it makes the results unreliable. */
 export interface NoiseSummary extends Noise {
   readonly warning: string | null;
 }
 
-/** Null for trials in virtual time. */
+/** Summarizes the noise of the trials. Returns null for trials in virtual time. */
 export function noiseOf(trials: readonly TrialResult[]): NoiseSummary | null {
   const noise = trials.flatMap((trial) => trial.noise ?? []);
   if (noise.length === 0) return null;
@@ -116,7 +117,7 @@ export function noiseOf(trials: readonly TrialResult[]): NoiseSummary | null {
   };
 }
 
-/** A sentence where the noise of these trials spoils their figures; undefined where they stand. */
+/** Returns a warning if the noise makes the results unreliable, and undefined otherwise. */
 export function spoils(noise: readonly Noise[]): string | undefined {
   const middle = (of: (one: Noise) => number | null): number =>
     quantile(ascending(noise.flatMap((one) => of(one) ?? [])), 0.5);

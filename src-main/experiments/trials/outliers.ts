@@ -1,11 +1,14 @@
-/** Picks, from many trials, those whose traces are worth a look. */
+/** Selects the trials whose traces are worth keeping. */
 import { farOutFrom, quantile } from '../statistics/quantiles.ts';
 import type { TrialResult } from './trial.ts';
 import { valuesOf } from './values.ts';
 
 const FAR_OUT_MAX = 2;
 
-/** The trial at the median, to compare with; the slowest, if they are far out; and the first that failed. @returns their numbers */
+/**
+ * Returns the numbers of the median trial, the slowest trials if they are extreme outliers, and the first
+ * failed trial.
+ */
 export function tracesToKeep(trials: readonly TrialResult[], measure: string): number[] {
   const values = valuesOf(trials, measure);
   const median = quantile(values, 0.5);

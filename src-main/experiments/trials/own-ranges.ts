@@ -1,14 +1,14 @@
-/** The shipped comparison of election timeouts, with ranges of somebody's own. */
+/** Generates a variant of the built-in election timeout experiment with ranges that the user chose. */
 import { parseDocument } from 'yaml';
 import type { TimeoutRange } from '../model/results.ts';
 import { readText } from '../../scenarios/text-file.ts';
 import { shippedExperimentFile } from './experiment.ts';
 
-/** The experiment that it is made of. */
+/** The built-in experiment that is used as the template. */
 export const RANGES_EXPERIMENT = 'election-latency';
 const TRIALS = 200;
 
-/** A file as somebody would have written it, and what it is called. */
+/** Returns the name and text of an experiment file that compares the ranges. */
 export function experimentOfRanges(ranges: readonly TimeoutRange[]): {
   readonly file: string;
   readonly text: string;
@@ -25,12 +25,15 @@ export function experimentOfRanges(ranges: readonly TimeoutRange[]): {
     range: Object.fromEntries(ranges.map((range, at) => [names[at], timersOf(range)])),
   });
   document.set('trials', TRIALS);
-  // Curves were published of the shipped ranges alone, and its files do not come along.
+  // The published curves and `onlySimulated` apply only to the built-in ranges.
   for (const field of ['published', 'onlySimulated']) document.delete(field);
   return { file: `timeouts-${names.join('-and-')}.yaml`, text: document.toString({ lineWidth: 0 }) };
 }
 
-/** Everything but the first sentence, which names the shipped ranges, and the last, which is about one of them. */
+/**
+ * Returns the template's description without its first and last sentences, which are specific to the built-in
+ * ranges.
+ */
 function setUpOf(description: unknown): string {
   return String(description)
     .trim()
@@ -39,7 +42,10 @@ function setUpOf(description: unknown): string {
     .join(' ');
 }
 
-/** Heartbeats come twice in the shortest timeout, and the leader crashes somewhere between two of them. */
+/**
+ * The heartbeat interval is half the minimum timeout, and the leader crashes at a random time between two
+ * heartbeats.
+ */
 function timersOf({ minMs, maxMs }: TimeoutRange): object {
   return {
     timers: { electionTimeoutMs: { min: minMs, max: maxMs }, heartbeatMs: minMs / 2 },

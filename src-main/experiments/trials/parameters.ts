@@ -1,28 +1,33 @@
-/** What an experiment varies: `<nodes>` in its scenario stands for the value of a parameter, `<timers.heartbeat>` for a field of it. */
+/**
+ * Expands an experiment's grid and substitutes its parameters: `<nodes>` is replaced by a parameter's value,
+ * and `<timers.heartbeat>` by one of its fields.
+ */
 
 import { isTextOfCall } from '../../scenarios/language/calls.ts';
 import { Typed } from '../../scenarios/typed.ts';
 
 export type Label = string | number | boolean;
 
-/** One combination of values. */
+/** One combination of parameter values. */
 export interface Combination {
-  /** What the values are called, by parameter. */
+  /** The display label of each parameter's value. */
   readonly labels: Readonly<Record<string, Label>>;
   readonly values: Readonly<Record<string, unknown>>;
-  /** The same as they were typed, for {@link Filling}. */
+  /** The values with their source text preserved, for {@link Filling}. */
   readonly typed: Readonly<Record<string, unknown>>;
 }
 
-/** Values by their names, or plain ones that name themselves. */
+/**
+ * Each parameter has either a mapping of named values or a list of scalars, which serve as their own labels.
+ */
 export type Grid = Readonly<Record<string, readonly (Label | Typed)[] | Readonly<Record<string, unknown>>>>;
 
-/** How many combinations there are, without making them. */
+/** Returns the number of combinations without generating them. */
 export function countCombinations(grid: Grid): number {
   return Object.values(grid).reduce((count, given) => count * valuesIn(given).length, 1);
 }
 
-/** Every combination of the grid's values, the last parameter changing first. */
+/** Returns every combination of the grid's values. The last parameter varies fastest. */
 export function combinationsOf(grid: Grid): Combination[] {
   let combinations: Combination[] = [{ labels: {}, values: {}, typed: {} }];
   for (const [name, given] of Object.entries(grid)) {
@@ -40,7 +45,7 @@ export function combinationsOf(grid: Grid): Combination[] {
 function valuesIn(given: Grid[string]): readonly (readonly [Label, unknown])[] {
   if (!isList(given)) return Object.entries(given);
   const values = given.map((value) => (value instanceof Typed ? (value.value as Label) : value));
-  // Texts tell values apart that are the same number.
+  // Label by source text if two values parse to the same number or a value loses digits.
   const areClear = new Set(values.map(String)).size === values.length && !values.some(hasLostDigits);
   return given.map((value, at) => [
     value instanceof Typed && !areClear ? value.text : (values[at] ?? ''),
@@ -56,7 +61,10 @@ function isList(given: Grid[string]): given is readonly (Label | Typed)[] {
   return Array.isArray(given);
 }
 
-/** The value as its place in a scenario takes it: a call takes the text, any other place what YAML makes of it. */
+/**
+ * Resolves a value for its position in a scenario. Client calls get the source text, and other fields get the
+ * parsed YAML value.
+ */
 function settled(value: unknown, path: readonly (string | number)[]): unknown {
   if (value instanceof Typed) return isTextOfCall(path) ? value.text : value.value;
   if (Array.isArray(value)) return value.map((item, at) => settled(item, [...path, at]));
@@ -67,7 +75,7 @@ function settled(value: unknown, path: readonly (string | number)[]): unknown {
 }
 
 const PLACE = /<([a-z][A-Za-z0-9]*(?:\.[A-Za-z0-9]+)*)>/g;
-/** A text that is nothing but a place. */
+/** Matches a string that consists of a single placeholder. */
 export const PLACE_ALONE = new RegExp(`^${PLACE.source}$`);
 
 export interface UnknownPlace {
@@ -76,12 +84,12 @@ export interface UnknownPlace {
 }
 
 /**
- * The value with every place filled in: a text that is nothing but a place becomes what stands for it, whatever that is; within a text it
- * becomes a part of it.
+ * Substitutes parameter values for placeholders. A string that is only a placeholder becomes the value
+ * itself, of any type. A placeholder inside a longer string is interpolated.
  */
 export class Filling {
   readonly #values: Readonly<Record<string, unknown>>;
-  /** Parameters that something asked for. */
+  /** The parameters that have been referenced so far. */
   readonly used = new Set<string>();
   readonly unknown: UnknownPlace[] = [];
 

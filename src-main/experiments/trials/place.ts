@@ -1,4 +1,4 @@
-/** Where the results of an experiment lie. */
+/** Chooses the folder for an experiment's results. */
 import { existsSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import type { Experiment } from './experiment.ts';
@@ -10,11 +10,14 @@ export function resultsFileIn(folder: string): string {
 
 export interface Place {
   readonly folder: string;
-  /** An interrupted run of the same experiment, which cannot go on because something changed since. */
+  /** The folder of an interrupted run that cannot be resumed because the experiment has changed. */
   readonly leftBehind: string | undefined;
 }
 
-/** The newest folder below `root` in which this very experiment was interrupted, else a new one, named by the time. */
+/**
+ * Returns the newest folder under `root` with an interrupted run of exactly this experiment, or else a new
+ * folder named with a timestamp.
+ */
 export function placeFor(root: string, experiment: Experiment): Place {
   const known = existsSync(root) ? readdirSync(root).sort().reverse() : [];
   let leftBehind: string | undefined;
@@ -27,7 +30,7 @@ export function placeFor(root: string, experiment: Experiment): Place {
   return { folder: path.join(root, timeName(known)), leftBehind };
 }
 
-/** The time, and a number where there is one of that name. */
+/** Returns a folder name from the current time, with a numeric suffix if that name is taken. */
 export function timeName(known: readonly string[]): string {
   const name = new Date().toISOString().slice(0, 19).replaceAll(':', '-');
   const taken = known.filter((other) => other === name || other.startsWith(`${name}.`)).length;

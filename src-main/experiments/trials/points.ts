@@ -1,4 +1,4 @@
-/** The points of an experiment's grid: at each a scenario of its own, made of what stands in the file. */
+/** Expands an experiment's grid into points, each with its own scenario. */
 import path from 'node:path';
 import { parse, stringify } from 'yaml';
 import type { z } from 'zod';
@@ -24,18 +24,22 @@ const POINTS_MAX = 1_000;
 
 export interface ExperimentPoint {
   readonly labels: Readonly<Record<string, Label>>;
-  /** What stands for each parameter. */
+  /** The value of each parameter. */
   readonly values: Readonly<Record<string, unknown>>;
   readonly scenario: Scenario;
-  /** The same as a file of its own, which `lab run` takes. */
+  /** The scenario as a standalone file that `quorum-lab run` accepts. */
   readonly text: string;
   readonly protocol: ProtocolId;
-  /** The options that the nodes begin with. */
+  /** The options that the nodes start with. */
   readonly options: ProtocolOptions;
   readonly published: PublishedCurve | undefined;
 }
 
-/** What is wrong is said to `context`. @param folder where the files lie that it names; null: it came alone, and may name none */
+/**
+ * Builds the grid points and reports errors to `context`.
+ *
+ * @param folder The folder for resolving relative paths, or null if the file may not refer to other files.
+ */
 export function pointsOf(
   fields: ExperimentFields,
   folder: string | null,
@@ -80,7 +84,10 @@ export function pointsOf(
   return points;
 }
 
-/** The first measure decides whether a trial has a result. Later measures, and some points of a grid, may stay empty in a comparison of protocols. */
+/**
+ * Rejects a primary measure that needs a leader if no grid point has one. When protocols are compared, other
+ * measures and individual points may stay empty.
+ */
 function checkLeader(
   { measures: [first = ''] }: ExperimentFields,
   points: readonly ExperimentPoint[],
@@ -93,7 +100,7 @@ function checkLeader(
   context.addIssue({ code: 'custom', path: ['measures', 0], message });
 }
 
-/** The protocol and the options that its nodes begin with. */
+/** Returns the protocol and options that a scenario's nodes start with. */
 export function nodesAsBegun(scenario: Scenario): Pick<ExperimentPoint, 'protocol' | 'options'> {
   const { protocol, options } = beginningOf(scenario);
   return { protocol, options };
@@ -101,7 +108,7 @@ export function nodesAsBegun(scenario: Scenario): Pick<ExperimentPoint, 'protoco
 
 interface Base {
   readonly value: unknown;
-  /** Where it stands in the experiment's file. */
+  /** The path in the experiment file at which to report errors. */
   readonly path: readonly string[];
 }
 
@@ -129,7 +136,9 @@ function baseOf(fields: ExperimentFields, folder: string | null, context: z.Refi
   }
 }
 
-/** Fields of records one by one; anything else gives way. */
+/**
+ * Deep-merges two values. Mappings are merged by key, and any other value in `above` replaces the one below.
+ */
 function laidOver(below: unknown, above: unknown): unknown {
   if (!isRecord(below) || !isRecord(above)) return above;
   const fields = Object.entries(above).map(([name, value]) => [name, laidOver(below[name], value)]);
@@ -140,7 +149,7 @@ function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** undefined where something is wrong, which has been said. */
+/** Builds the scenario for one combination. Returns undefined after reporting an error. */
 function scenarioAt(
   base: Base,
   { labels, typed }: Combination,

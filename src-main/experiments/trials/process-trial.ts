@@ -1,4 +1,4 @@
-/** One trial on real processes: a cluster of its own, measured in what its trace recorded. */
+/** Runs one trial on its own cluster of real processes and computes the measures from its trace. */
 import { accessSync, constants, mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { makeScratch } from '../../runtime/scratch.ts';
@@ -11,7 +11,10 @@ import type { Experiment } from './experiment.ts';
 import { NOISE_KINDS, NoiseMeter } from './noise.ts';
 import { headerOf, pointOf, seedOf, traceOf, type TrialKey, type TrialResult } from './trial.ts';
 
-/** The trace stays in `folder`, and the nodes' disks go. Rejects when the cluster cannot start or its recording cannot go on. */
+/**
+ * Runs a trial, keeping its trace in `folder` and deleting the nodes' disks. Rejects if the cluster cannot
+ * start or recording fails.
+ */
 export async function runProcessTrial(
   experiment: Experiment,
   key: TrialKey,
@@ -56,7 +59,10 @@ function measure(traceFile: string, readings: Readings, noise: NoiseMeter): Tria
   }
 }
 
-/** A file system in memory, where the system has one that can be written; else `folder`, and the noise tells how long disks took. */
+/**
+ * Returns a writable in-memory file system if there is one. Otherwise returns `folder`, and the disk latency
+ * shows up in the noise metrics.
+ */
 function memoryFolder(folder: string): string {
   try {
     accessSync('/dev/shm', constants.W_OK);

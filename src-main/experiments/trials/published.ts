@@ -1,4 +1,4 @@
-/** Curves that others have published, as far as they can be read off: `resources/experiments/published/`. */
+/** Loads curves read from published charts, stored in `resources/experiments/published/`. */
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
@@ -8,7 +8,7 @@ import { FileError } from '../../scenarios/text-file.ts';
 import { readYamlFile } from '../../scenarios/yaml-file.ts';
 
 export interface PublishedCurve {
-  /** Between the smallest and the largest value, in rising order. */
+  /** The quantiles between the minimum and the maximum, in ascending order. */
   readonly quantiles: readonly CurvePoint[];
   readonly min: number;
   readonly max: number;
@@ -17,7 +17,7 @@ export interface PublishedCurve {
 
 const curveForm = z.strictObject({
   min: z.number(),
-  /** Per cent -> value. */
+  /** Maps a percentile to its value. */
   quantiles: z.record(z.string().regex(/^\d{1,2}$/), z.number()),
   max: z.number(),
   mean: z.number(),
@@ -34,7 +34,7 @@ const publishedSchema = z.strictObject({
   curves: z.record(z.string(), curveForm),
 });
 
-/** What was published, by whom, and what it says. */
+/** A set of published curves with their source and licence. */
 export interface Publication {
   readonly title: string;
   readonly source: string;
@@ -42,19 +42,19 @@ export interface Publication {
   readonly curves: ReadonlyMap<string, PublishedCurve>;
 }
 
-/** By name. Throws {@link FileError} where there are none of that name. */
+/** Returns a publication's curves, keyed by name. Throws {@link FileError} if the publication is unknown. */
 export function publishedCurves(name: string): ReadonlyMap<string, PublishedCurve> {
   return publication(name).curves;
 }
 
-/** The names of all that come with the lab. */
+/** Returns the names of all built-in publications. */
 export function publications(): string[] {
   return readdirSync(publishedFolder())
     .map((file) => file.replace(/\.yaml$/, ''))
     .sort();
 }
 
-/** Throws {@link FileError} where there are none of that name. */
+/** Loads a publication. Throws {@link FileError} if the name is unknown. */
 export function publication(name: string): Publication {
   const known = publications();
   if (!known.includes(name))

@@ -1,6 +1,6 @@
 /**
- * The results of an experiment: one SQLite file, a row for every trial that is done. `resources/docs/experiments.md` explains its tables to
- * people who read it with other tools.
+ * Stores an experiment's results in a SQLite file, with one row per completed trial.
+ * `resources/docs/experiments.md` documents the tables for use with other tools.
  */
 import { existsSync, mkdirSync } from 'node:fs';
 import path from 'node:path';
@@ -59,7 +59,9 @@ const STATEMENTS = [
   ) WITHOUT ROWID`,
 ];
 
-/** How much of the experiment was to be run, so that the same can go on: trials at each point, and the places of these points. */
+/**
+ * The settings needed to resume a run: the trials per point, the selected point indexes and the quantiles.
+ */
 export const askedSchema = z.object({
   trials: z.union([
     z.number(),
@@ -70,11 +72,14 @@ export const askedSchema = z.object({
 });
 export type Asked = z.infer<typeof askedSchema>;
 
-/** The file is none of ours, of another experiment, or in use. The message says what to do. */
+/**
+ * Thrown if the file is not a results file, belongs to another experiment, or is in use. The message says
+ * what to do.
+ */
 export class ResultsRefused extends Error {}
 
 export interface ResultsHead {
-  /** The text of the experiment's file. */
+  /** The text of the experiment file. */
   readonly text: string;
   readonly versions: Readonly<Record<string, string>>;
   readonly machine: object;
@@ -89,7 +94,10 @@ export class ResultsFile {
     this.#database = database;
   }
 
-  /** Makes the file, or goes on with one that holds trials of the very same experiment. Throws {@link ResultsRefused}. */
+  /**
+   * Creates the file, or reopens one that contains trials of the same experiment. Throws {@link
+   * ResultsRefused}.
+   */
   static open(file: string, experiment: Experiment, head: ResultsHead): ResultsFile {
     const isNew = !existsSync(file);
     mkdirSync(path.dirname(file), { recursive: true });
@@ -106,18 +114,18 @@ export class ResultsFile {
     }
   }
 
-  /** When every trial that was asked for was done; null while some are missing. */
+  /** The time at which all requested trials were complete, or null if some are missing. */
   get finishedAt(): string | null {
     return this.#database.prepare('SELECT finished_at FROM experiment').pluck().get() as string | null;
   }
 
-  /** How many of the first trials of a point are done: those behind a missing one too. */
+  /** Returns the numbers of a point's completed trials. There may be gaps. */
   done(point: number): ReadonlySet<number> {
     const numbers = this.#database.prepare('SELECT trial FROM trial WHERE point = ?').pluck().all(point);
     return new Set(numbers as number[]);
   }
 
-  /** All or none of them. */
+  /** Adds trial results in a single transaction. */
   add(results: readonly TrialResult[]): void {
     const trial = this.#database.prepare('INSERT INTO trial VALUES (?, ?, ?, ?, ?, ?, ?)');
     const value = this.#database.prepare('INSERT INTO value VALUES (?, ?, ?, ?, ?)');
@@ -133,7 +141,7 @@ export class ResultsFile {
     })();
   }
 
-  /** The first `count` trials of a point, in order, as far as they are done. */
+  /** Returns the completed trials among the first `count` of a point, in order. */
   read(point: number, count: number): TrialResult[] {
     return readTrials(this.#database, point, count);
   }
@@ -144,12 +152,15 @@ export class ResultsFile {
       .run(trace, point, number);
   }
 
-  /** There is more to do. */
+  /** Marks the experiment as unfinished. */
   reopen(): void {
     this.#database.prepare('UPDATE experiment SET finished_at = NULL').run();
   }
 
-  /** Everything that was asked for is done: so many trials at each point; 0: nobody asked for it. */
+  /**
+   * Marks the experiment as finished and stores the trial count of each point. A count of 0 means that the
+   * point was not selected.
+   */
   finish(trials: readonly number[]): void {
     const set = this.#database.prepare('UPDATE point SET trials = ? WHERE point = ?');
     this.#database.transaction(() => {
@@ -160,7 +171,7 @@ export class ResultsFile {
     })();
   }
 
-  /** How many trials of each point the figures are made of; null while some are missing. */
+  /** The number of trials included in each point's statistics, or null while the point is incomplete. */
   get counted(): (number | null)[] {
     return this.#database.prepare('SELECT trials FROM point ORDER BY point').pluck().all() as (
       | number
@@ -218,7 +229,10 @@ export class ResultsFile {
   }
 }
 
-/** Whether a file holds trials of this very experiment, also where an earlier version wrote its numbers differently. */
+/**
+ * True if the file contains trials of this experiment, even if an earlier version formatted its numbers
+ * differently.
+ */
 function isOfExperiment(
   database: SqliteDatabase,
   { fingerprint }: ExperimentRow,
@@ -229,7 +243,7 @@ function isOfExperiment(
   return fingerprint === fingerprintOf(experiment, texts) && meansTheSame(experiment, texts);
 }
 
-/** The first `count` trials of a point, in order, as far as they are done. */
+/** Returns the completed trials among the first `count` of a point, in order. */
 export function readTrials(database: SqliteDatabase, point: number, count: number): TrialResult[] {
   const readings = new Map<number, Record<string, Reading>>();
   const values = database
@@ -252,7 +266,7 @@ export function readTrials(database: SqliteDatabase, point: number, count: numbe
   }));
 }
 
-/** A trial has a trace now, whoever else may be writing the file. */
+/** Stores the path of a trial's trace. Safe to call while another process is writing the file. */
 export function noteTrace(file: string, { point, number }: TrialKey, trace: string): void {
   const database = openDatabase(file);
   try {
@@ -263,8 +277,8 @@ export function noteTrace(file: string, { point, number }: TrialKey, trace: stri
 }
 
 /**
- * Trials that an interrupted run left behind, where nobody is at it any more: those of this very experiment, or of the same one before its file,
- * a profile or the lab changed.
+ * Classifies an interrupted run that no process is writing: `same` if it is of this experiment, or `changed`
+ * if the experiment's file, a profile or the lab has changed since. Returns undefined for any other file.
  */
 export function leftIn(file: string, experiment: Experiment): 'same' | 'changed' | undefined {
   let database: SqliteDatabase | undefined;
@@ -301,7 +315,7 @@ interface ExperimentRow {
   token: string | null;
 }
 
-/** Throws where a database holds something else, or what a later lab has written. */
+/** Throws if the database is not a results file or was written by a newer version. */
 export function demandOurs(database: SqliteDatabase): void {
   if (database.pragma('application_id', { simple: true }) !== APPLICATION_ID)
     throw new Error('it holds something else');
@@ -318,7 +332,7 @@ function openOurs(file: string, isNew: boolean): SqliteDatabase {
     database = openDatabase(file);
     if (!isNew) demandOurs(database);
     database.pragma('journal_mode = WAL');
-    // Files of a time when it was not noted lack the column.
+    // Older files lack the `asked` column.
     const columns = database.pragma('table_info(experiment)') as { name: string }[];
     if (!isNew && !columns.some(({ name }) => name === 'asked'))
       database.exec('ALTER TABLE experiment ADD COLUMN asked TEXT');

@@ -1,4 +1,4 @@
-/** Runs the trials of an experiment that are not done yet, as many as its rule asks for, and keeps the traces that tell something. */
+/** Runs an experiment's missing trials, applies its stopping rule, and keeps the interesting traces. */
 import path from 'node:path';
 import type { ResultsFile } from './results-file.ts';
 import { runCrew } from './crew.ts';
@@ -13,23 +13,29 @@ import { traceOf, type TrialKey, type TrialResult } from './trial.ts';
 export interface ExperimentRun {
   readonly experiment: Experiment;
   readonly results: ResultsFile;
-  /** The folder of the results: traces go there too. */
+  /** The results folder, which also holds the traces. */
   readonly folder: string;
-  /** In virtual time so many trials run at once; on processes one, because neighbours disturb timers. */
+  /**
+   * The number of simulated trials to run in parallel. Trials on real processes run one at a time, because
+   * they would disturb each other's timers.
+   */
   readonly threads: number;
-  /** Ends it early; what is done stays done. */
+  /** Stops the experiment early. Completed trials are kept. */
   readonly signal?: AbortSignal;
   readonly progress?: (at: ExperimentProgress) => void;
 }
 
 export interface ExperimentProgress {
   readonly done: number;
-  /** As far as is known: with a rule to stop by it grows. */
+  /** The total number of trials so far. It can grow if the experiment has a stopping rule. */
   readonly wanted: number;
   readonly secondsLeft: number;
 }
 
-/** Resolves with whether all is done. Rejects when a trial cannot be run at all. */
+/**
+ * Resolves to true if the experiment completed, or false if it was stopped. Rejects if a trial cannot run at
+ * all.
+ */
 export async function runExperiment(run: ExperimentRun): Promise<boolean> {
   const { experiment, results, signal } = run;
   const isStopped = (): boolean => signal?.aborted === true;
@@ -53,7 +59,10 @@ export async function runExperiment(run: ExperimentRun): Promise<boolean> {
   return true;
 }
 
-/** By half as many again, until the first measure is known well enough: looked at only then, so that the figures do not depend on who was quick. */
+/**
+ * Increases the trial count by 50% until the primary measure is precise enough. The rule is checked only
+ * between stages, so that results do not depend on thread timing.
+ */
 function nextStage(experiment: Experiment, results: ResultsFile, point: number, count: number): number {
   const { trials, measures } = experiment;
   const most = trialsMax(experiment);
@@ -62,7 +71,10 @@ function nextStage(experiment: Experiment, results: ResultsFile, point: number, 
   return isEnough ? count : Math.min(most, Math.ceil(count * 1.5));
 }
 
-/** The first trials of all points come first: so what is left takes about as long as what was done. */
+/**
+ * Returns the missing trials, interleaved across points so that the progress so far predicts the remaining
+ * time.
+ */
 function missingTrials(results: ResultsFile, wanted: readonly number[]): TrialKey[] {
   const missing = wanted.flatMap((count, point) => {
     const done = results.done(point);
@@ -98,11 +110,11 @@ async function runTrials(
   }
   for (const key of missing) {
     const result = await runProcessTrial(experiment, key, folder, signal).catch((error: unknown) => {
-      // Ctrl-C reaches the nodes too, and one that was starting dies of it.
+      // Ctrl-C also reaches the nodes and kills any that are still starting, so ignore errors after an abort.
       if (signal?.aborted !== true) throw error;
       return undefined;
     });
-    // One that was interrupted tells nothing.
+    // Discard an interrupted trial.
     if (result === undefined || signal?.aborted === true) {
       removeTrace(path.join(folder, traceOf(key)));
       return;
@@ -114,7 +126,7 @@ async function runTrials(
 
 const ORDER_TRIALS = 10;
 
-/** The trials of a point go together, a few at a time. */
+/** Groups trials into small batches, each for a single point. */
 function ordersOf(keys: readonly TrialKey[], record: boolean): TrialOrder[] {
   const orders = new Map<string, { point: number; numbers: number[]; record: boolean }>();
   for (const { point, number } of keys) {
@@ -126,7 +138,10 @@ function ordersOf(keys: readonly TrialKey[], record: boolean): TrialOrder[] {
   return [...orders.values()];
 }
 
-/** In virtual time a trial is simply run once more, with a recorder; on processes every trace was kept until now. */
+/**
+ * Keeps only the selected traces. Simulated trials are run again with a recorder. On real processes every
+ * trial was recorded, so the other traces are deleted.
+ */
 async function keepTraces(run: ExperimentRun, wanted: readonly number[]): Promise<void> {
   const { experiment, results, folder, threads, signal } = run;
   if (experiment.traces === 'all') return;

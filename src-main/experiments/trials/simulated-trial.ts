@@ -1,4 +1,7 @@
-/** One trial in virtual time. The replicas and the loop that hosts them are those of a real node; only their events are not written down, unless a trace is wanted. */
+/**
+ * Runs one trial in virtual time, with the same replicas and host loop as a real node. Events are written to
+ * disk only if a trace is needed.
+ */
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { makeScratch } from '../../runtime/scratch.ts';
@@ -13,9 +16,10 @@ import type { ExperimentPoint } from './points.ts';
 import { headerOf, pointOf, seedOf, type TrialKey, type TrialResult } from './trial.ts';
 
 /**
- * Nothing of it is kept. Throws for a point that the experiment does not have.
+ * Runs a trial without keeping a trace. Throws if the grid point does not exist.
  *
- * @param scratch where files lie while it lasts; somebody who may end the thread meanwhile names a folder and removes it
+ * @param scratch The folder for temporary files. A caller that may terminate the thread should supply it and
+ *   remove it afterwards.
  */
 export async function runSimulatedTrial(
   experiment: Experiment,
@@ -31,7 +35,7 @@ export async function runSimulatedTrial(
   }
 }
 
-/** The same trial with its trace. It comes to the same. */
+/** Runs a trial and writes its trace. The result is the same as without a trace. */
 export async function recordSimulatedTrial(
   experiment: Experiment,
   key: TrialKey,

@@ -2,7 +2,9 @@ import { quantile, quantileInterval } from '../statistics/quantiles.ts';
 import { valuesOf } from './values.ts';
 import type { TrialResult } from './trial.ts';
 
-/** Whether the median of a measure is known to within this share of it, with 95 % confidence. */
+/**
+ * True if the 95% confidence interval of a measure's median is within the fraction `within` of the median.
+ */
 export function isTight(trials: readonly TrialResult[], measure: string, within: number): boolean {
   const values = valuesOf(trials, measure);
   const median = quantile(values, 0.5);
