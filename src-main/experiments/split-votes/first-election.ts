@@ -23,7 +23,7 @@ export function firstElectionSplits(election: FirstElection, seed: number): bool
     else if (event.term > 1) outcome ??= true;
   };
   const simulation = new Simulation(scheduleOf(election, seed), listener, (node, error) => {
-    throw error instanceof Error ? error : new Error(`${node} broke its own rules`);
+    throw error instanceof Error ? error : new Error(`${node} violated an internal invariant`);
   });
   simulation.start();
   while (outcome === undefined) simulation.timeline.next(Infinity);

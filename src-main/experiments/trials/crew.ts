@@ -58,7 +58,7 @@ async function runThread(
       };
       signal.addEventListener('abort', () => resolve());
       worker.on('error', reject);
-      worker.on('exit', () => reject(new Error('A thread that runs trials ended before its time.')));
+      worker.on('exit', () => reject(new Error('A trial worker thread exited unexpectedly.')));
       worker.on('message', ({ results }: TrialDelivery) => {
         if (signal.aborted) return;
         try {

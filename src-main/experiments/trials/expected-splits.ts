@@ -13,11 +13,11 @@ const election = z
     latencyMs: z.number(withLimits('a number of milliseconds')).gt(0),
     /** The range of election timeouts. */
     timeoutMs: z
-      .strictObject({ min: z.number(), max: z.number() }, 'timeouts such as { min: 150, max: 300 }')
-      .refine(({ min, max }) => min <= max, { error: 'the shortest timeout is not above the longest' }),
+      .strictObject({ min: z.number(), max: z.number() }, 'expected a range such as { min: 150, max: 300 }')
+      .refine(({ min, max }) => min <= max, { error: 'min must not be greater than max' }),
   })
   .refine(({ servers, alive }) => alive <= servers, {
-    error: 'no more servers are up (alive) than there are (servers)',
+    error: '"alive" must not be greater than "servers"',
   });
 
 const place = z.string().regex(PLACE_ALONE);
@@ -37,7 +37,7 @@ export function splitsExpected(
   const filling = new Filling(values);
   const read = election.safeParse(filling.fill(form));
   if (filling.unknown[0] !== undefined) return filling.unknown[0].message;
-  if (!read.success) return read.error.issues[0]?.message ?? 'this is no election';
+  if (!read.success) return read.error.issues[0]?.message ?? 'the election parameters are invalid';
   const { servers, alive, latencyMs, timeoutMs } = read.data;
   // If the timeout range is narrower than the latency, all servers become candidates.
   const latency = Math.min(1, latencyMs / (timeoutMs.max - timeoutMs.min));

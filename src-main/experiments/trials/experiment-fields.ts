@@ -9,33 +9,34 @@ import { electionForm } from './expected-splits.ts';
 
 export const measureName = z.enum([...MEASURES.keys()], {
   error: ({ input }) =>
-    `there is no measure "${String(input)}"; there are ${[...MEASURES.keys()].join(', ')}`,
+    `unknown measure "${String(input)}"; available measures: ${[...MEASURES.keys()].join(', ')}`,
 });
 
 const trialsForm = z.union(
   [
-    z.int().min(1, 'at least 1').max(TRIALS_MAX),
+    z.int().min(1, 'must be at least 1').max(TRIALS_MAX),
     z
       .strictObject({
-        atLeast: z.int().min(5, 'at least 5').max(TRIALS_MAX).default(30),
-        atMost: z.int().min(5, 'at least 5').max(TRIALS_MAX),
+        atLeast: z.int().min(5, 'must be at least 5').max(TRIALS_MAX).default(30),
+        atMost: z.int().min(5, 'must be at least 5').max(TRIALS_MAX),
         /**
          * Stop once the confidence interval of the first measure's median is within this fraction of the
          * median on both sides.
          */
-        medianWithin: z.number(withLimits('a share such as 0.05')).gt(0).lt(1),
+        medianWithin: z.number(withLimits('a fraction such as 0.05')).gt(0).lt(1),
       })
       .refine(({ atLeast, atMost }) => atLeast <= atMost, {
         path: ['atLeast'],
-        error: 'atLeast is not above atMost',
+        error: 'atLeast must not be greater than atMost',
       }),
   ],
   {
-    error: 'trials are a number such as 100, or a record such as { atMost: 1000, medianWithin: 0.05 }',
+    error: 'expected a number such as 100, or a mapping such as { atMost: 1000, medianWithin: 0.05 }',
   },
 );
 
-const LABEL = 'in a list stand texts and numbers; values with fields are a record that names each of them';
+const LABEL =
+  'a list may contain only strings, numbers and booleans; for structured values, use a mapping that names each value';
 const label = z.union([z.string(), z.number(), z.boolean()], { error: LABEL });
 /**
  * A value in a grid list. `007` becomes a string or a number, depending on the field it is substituted into.
@@ -45,33 +46,38 @@ export const gridLabel = z.union([label, z.instanceof(Typed).refine(({ value }) 
 });
 const gridForm = z
   .record(
-    z.string().regex(/^[a-z][A-Za-z0-9]*$/, 'a parameter is a name of letters, such as "nodes"'),
+    z
+      .string()
+      .regex(
+        /^[a-z][A-Za-z0-9]*$/,
+        'a parameter name must be alphanumeric and start with a lowercase letter, such as "nodes"',
+      ),
     z.union(
       [
-        z.array(gridLabel).min(1, 'this parameter has no values: the grid is empty'),
+        z.array(gridLabel).min(1, 'this parameter has no values, so the grid is empty'),
         z.record(z.string(), z.unknown()).refine((values) => Object.keys(values).length > 0, {
-          error: 'this parameter has no values: the grid is empty',
+          error: 'this parameter has no values, so the grid is empty',
         }),
       ],
-      { error: 'values are a list such as [3, 5, 7], or a record that names each of them' },
+      { error: 'expected a list such as [3, 5, 7], or a mapping that names each value' },
     ),
-    'a grid is a record of parameters, such as { nodes: [3, 5, 7] }',
+    'expected a mapping of parameters, such as { nodes: [3, 5, 7] }',
   )
   .refine((grid) => Object.keys(grid).length > 0, {
-    error: 'the grid is empty: name a parameter with its values, or leave the grid away',
+    error: 'the grid is empty; add a parameter with its values, or remove the grid',
   });
 
 const anyRecord = z.record(z.string(), z.unknown());
 
 export const experimentFields = z.strictObject({
-  format: z.literal('quorum-lab/experiment', 'an experiment begins with "format: quorum-lab/experiment"'),
-  version: z.literal(1, 'this version of Quorum Lab reads experiments of version 1'),
+  format: z.literal('quorum-lab/experiment', 'an experiment must start with "format: quorum-lab/experiment"'),
+  version: z.literal(1, 'this version of Quorum Lab supports only version 1 experiments'),
   title: z.string().trim().min(1).max(120),
   description: z.string().default(''),
   /** The name of a built-in scenario, a path relative to this file, or an inline scenario. */
   scenario: z.union([z.string().min(1), anyRecord], {
     error:
-      'a scenario is the name of a shipped one, a file such as ./my.yaml, or a record with cluster and steps',
+      'expected the name of a built-in scenario, a file such as ./my.yaml, or a mapping with cluster and steps',
   }),
   /** Overrides that are deep-merged into the scenario. */
   with: anyRecord.optional(),
@@ -80,25 +86,25 @@ export const experimentFields = z.strictObject({
   trials: trialsForm.default(100),
   /** Trial n uses this seed plus n - 1 at every grid point. */
   seed: z
-    .int(withLimits('a seed is a whole number'))
+    .int(withLimits('an integer seed'))
     .min(0)
     .max(2 ** 48)
     .default(1),
-  engine: z.enum(ENGINES, `an engine is ${ENGINES.join(' or ')}`).default('simulation'),
+  engine: z.enum(ENGINES, `the engine must be ${ENGINES.join(' or ')}`).default('simulation'),
   /** The first one is the primary measure. */
-  measures: z.array(measureName).min(1, 'at least one measure').max(MEASURES.size),
+  measures: z.array(measureName).min(1, 'at least one measure is required').max(MEASURES.size),
   /** The quantiles to report, in percent. */
   quantiles: z
-    .array(z.number().gt(0, 'above 0').lt(100, 'below 100'))
+    .array(z.number().gt(0, 'must be greater than 0').lt(100, 'must be less than 100'))
     .min(1)
     .max(20)
     .default([10, 50, 90, 99]),
-  traces: z.enum(['all', 'none', 'outliers'], 'traces are all, none or outliers').default('outliers'),
+  traces: z.enum(['all', 'none', 'outliers'], 'expected all, none or outliers').default('outliers'),
   /**
    * On real processes, `memory` removes real disk latency from the results. This suits experiments that
    * inject their own delays.
    */
-  disks: z.enum(['real', 'memory'], 'disks are real or memory').default('real'),
+  disks: z.enum(['real', 'memory'], 'expected real or memory').default('real'),
   /**
    * Parameter values that are only meaningful in the simulation. Grid points with one of them are skipped on
    * real processes.
@@ -107,7 +113,7 @@ export const experimentFields = z.strictObject({
   /** The name of the list of grid points in the JSON output. */
   rows: z
     .string()
-    .regex(/^[a-z][A-Za-z]*$/, 'a name of letters, such as "ranges"')
+    .regex(/^[a-z][A-Za-z]*$/, 'expected a name made of letters, such as "ranges"')
     .default('points'),
   /** Published curves to compare the first measure with, and the parameter whose values select a curve. */
   published: z.strictObject({ curves: z.string(), by: z.string() }).optional(),

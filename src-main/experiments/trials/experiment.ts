@@ -76,7 +76,7 @@ export function shippedExperiments(): string[] {
 export function shippedExperimentFile(name: string): string {
   const known = shippedExperiments();
   if (known.includes(name)) return path.join(experimentFolder(), `${name}.yaml`);
-  throw new FileError(`There is no experiment "${name}"; there are ${known.join(', ')}.`);
+  throw new FileError(`Unknown experiment "${name}". Available experiments: ${known.join(', ')}.`);
 }
 
 /** Returns an error message if there are too few trials for a requested quantile, and undefined otherwise. */
@@ -87,7 +87,7 @@ export function flawOfTrials(
   const asked = quantiles.find((quantile) => valuesNeeded(quantile / 100) > trials);
   if (asked === undefined) return undefined;
   const needed = valuesNeeded(asked / 100);
-  return `${trials} trials are too few for the quantile p${asked}, which needs ${needed} at least; run more of them, or ask for other quantiles`;
+  return `${trials} trials are too few for the quantile p${asked}, which needs at least ${needed}; run more trials or choose other quantiles`;
 }
 
 export function trialsMax({ trials }: Pick<Experiment, 'trials'>): number {
@@ -116,7 +116,7 @@ export function withEngine(experiment: Experiment, engine: Engine): Experiment {
   const refusing = experiment.points.find(({ scenario }) => !scenario.engines.includes(engine));
   if (refusing !== undefined)
     throw new FileError(
-      `"${experiment.title}" runs on ${refusing.scenario.engines.join(' and ')} only: its scenario does what the ${engine} engine cannot.`,
+      `"${experiment.title}" cannot run on the ${engine} engine: its scenario supports only ${refusing.scenario.engines.join(' and ')}.`,
     );
   return chooseFor(engine, { ...experiment, engine, chosen: [...experiment.points.keys()] });
 }
@@ -158,12 +158,14 @@ export function withOnly(experiment: Experiment, name: string, values: readonly 
     throw new FileError(
       known.every((value) => value === '')
         ? `"${experiment.title}" has no parameter "${name}".`
-        : `The parameter ${name} is never ${unknown}; it is ${known.join(', ')}.`,
+        : `The parameter ${name} has no value ${unknown}. Available values: ${known.join(', ')}.`,
     );
   const chosen = experiment.chosen.filter((at) =>
     values.includes(String(pointAt(experiment, at).labels[name])),
   );
   if (chosen.length === 0)
-    throw new FileError(`"${experiment.title}" has no such point for the ${experiment.engine} engine.`);
+    throw new FileError(
+      `"${experiment.title}" has no matching configuration for the ${experiment.engine} engine.`,
+    );
   return { ...experiment, chosen };
 }

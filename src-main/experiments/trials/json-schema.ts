@@ -6,26 +6,29 @@ import { experimentFields, gridLabel, type ExperimentFields } from './experiment
 export const EXPERIMENT_WORDS: Readonly<
   Record<Exclude<keyof ExperimentFields, 'format' | 'version' | 'title'>, string>
 > = {
-  description: 'What it is about, for people.',
+  description: 'A description of the experiment.',
   scenario:
-    'What happens in a trial: the name of a shipped scenario, a file beside this one (`./my.yaml`), or the scenario itself; `<nodes>` stands for the value of a parameter of the grid, as it was typed, `<timers.heartbeatMs>` for a field of it.',
-  with: 'Laid over the scenario, record by record, where that stands in a file of its own.',
-  grid: 'Parameters by name, each a list of values or a record that names them. One point without it.',
+    'The scenario of each trial: the name of a built-in scenario, a file next to this one (`./my.yaml`), or an inline scenario. `<nodes>` is replaced by the value of that grid parameter, as written, and `<timers.heartbeatMs>` by one of its fields.',
+  with: 'Overrides that are deep-merged into a scenario loaded from another file.',
+  grid: 'The parameters to vary, each with a list of values or a mapping that names them. Without a grid, there is one configuration.',
   trials:
-    'At each point. `{ atMost: 1000, medianWithin: 0.05 }` goes on until the median of the first measure is known to within 5 %.',
-  measures: 'What every trial is asked for; the first one is what the experiment is about.',
+    'The number of trials per configuration. `{ atMost: 1000, medianWithin: 0.05 }` continues until the median of the first measure is known to within 5 %.',
+  measures: 'The measures to collect from every trial. The first one is the primary measure.',
   engine: '`simulation` or `process`.',
-  seed: 'Trial n goes by this seed plus n - 1, at every point.',
-  quantiles: 'In per cent. A quantile is the smallest value that so many do not exceed.',
+  seed: 'Trial n uses this seed plus n - 1 in every configuration.',
+  quantiles:
+    'The quantiles to report, in percent. A quantile is the smallest value that this percentage of trials does not exceed.',
   disks:
-    'On processes: `memory` keeps the logs of the nodes in memory, for experiments that inject how long things take. It needs `/dev/shm`, which only Linux has; elsewhere the logs lie on the real disk, and its time is in the figures.',
+    'On real processes, `memory` keeps the logs of the nodes in memory, for experiments that inject their own delays. It needs `/dev/shm`, which only Linux has; on other systems the logs are on the real disk, whose latency affects the results.',
   traces:
-    'Which are kept: `all`, `none`, or `outliers`: of each point the one at the median, the slowest two if they are far out, and one that failed.',
-  onlySimulated: 'Values by parameter: points that have one are left out on processes.',
-  published: 'Curves to compare the first measure with, and the parameter whose values name them.',
+    'The traces to keep: `all`, `none`, or `outliers`. For each configuration, `outliers` keeps the median trial, the two slowest if they are extreme outliers, and one failed trial.',
+  onlySimulated:
+    'Parameter values that apply only to the simulation. Configurations with one of them are skipped on real processes.',
+  published:
+    'Published curves to compare the first measure with, and the parameter whose values select a curve.',
   closedForm:
-    'The election that is measured: its servers, how many are `alive`, how long a request is under way (`latencyMs`), and from which `timeoutMs` are drawn. The share of split votes to be expected then stands beside the counted one.',
-  rows: 'What the list of points is called in the JSON output.',
+    'The parameters of the measured election: the number of `servers`, how many are `alive`, the latency of a vote request (`latencyMs`) and the timeout range (`timeoutMs`). The predicted split-vote rate is then shown next to the measured one.',
+  rows: 'The name of the list of configurations in the JSON output.',
 };
 
 /** Overrides the JSON Schema of grid values so that editors see plain scalars. */
@@ -58,8 +61,8 @@ export function experimentJsonSchema(): object {
   });
   return {
     ...schema,
-    title: 'An experiment of Quorum Lab',
+    title: 'Quorum Lab experiment',
     description:
-      'A scenario many times over, and what is measured; resources/docs/experiments.md explains every word.',
+      'A scenario to repeat and the measures to collect. See resources/docs/experiments.md for every field.',
   };
 }

@@ -126,14 +126,14 @@ export function spoils(noise: readonly Noise[]): string | undefined {
   const stolen = middle((one) => one.stolen);
   const busy = middle((one) => one.busy);
   const reasons = [
-    ...(late > MAX.late ? [`timers ran ${inPercent(late)} too long`] : []),
-    ...(sync > MAX.sync ? [`a write to disk took as long as ${inPercent(sync)} of a timeout`] : []),
-    ...(stolen > MAX.stolen
-      ? [`other guests of the host had ${inPercent(stolen)} of the processors' time`]
-      : []),
-    ...(busy > MAX.busy ? [`the processors were busy for ${inPercent(busy)} of the time`] : []),
+    ...(late > MAX.late ? [`timers fired ${inPercent(late)} late`] : []),
+    ...(sync > MAX.sync ? [`an fsync took ${inPercent(sync)} of an election timeout`] : []),
+    ...(stolen > MAX.stolen ? [`the hypervisor stole ${inPercent(stolen)} of the CPU time`] : []),
+    ...(busy > MAX.busy ? [`the CPUs were ${inPercent(busy)} busy`] : []),
   ];
-  return reasons.length === 0 ? undefined : `the machine spoils these figures: ${reasons.join(', ')}`;
+  return reasons.length === 0
+    ? undefined
+    : `machine noise makes these results unreliable: ${reasons.join(', ')}`;
 }
 
 function inPercent(share: number): string {

@@ -19,7 +19,7 @@ export function experimentOfRanges(ranges: readonly TimeoutRange[]): {
   document.set('title', `Election timeouts of ${names.join(' and ')} ms`);
   document.set(
     'description',
-    `How long five servers are without a leader when theirs crashes, with election timeouts of ${names.join(' and of ')} ms. ${setUpOf(document.get('description'))}`,
+    `How long a five-server cluster is leaderless after its leader crashes, with election timeouts of ${names.join(' and ')} ms. ${setUpOf(document.get('description'))}`,
   );
   document.set('grid', {
     range: Object.fromEntries(ranges.map((range, at) => [names[at], timersOf(range)])),

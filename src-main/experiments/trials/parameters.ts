@@ -125,7 +125,7 @@ export class Filling {
     }
     if (value === undefined) {
       const known = Object.keys(this.#values).join(', ') || 'none';
-      this.unknown.push({ path, message: `the grid has nothing for <${name}>; its parameters are ${known}` });
+      this.unknown.push({ path, message: `the grid does not define <${name}>; its parameters: ${known}` });
     }
     return value;
   }

@@ -48,7 +48,7 @@ export function pointsOf(
   const grid: Grid = fields.grid ?? {};
   const count = countCombinations(grid);
   if (count > POINTS_MAX) {
-    const message = `the grid has ${count} points, more than ${POINTS_MAX}`;
+    const message = `the grid has ${count} configurations, but the limit is ${POINTS_MAX}`;
     context.addIssue({ code: 'custom', path: ['grid'], message });
     return [];
   }
@@ -77,7 +77,7 @@ export function pointsOf(
   }
   const idle = Object.keys(grid).find((name) => !used.has(name));
   if (idle !== undefined) {
-    const message = `nothing in the scenario says <${idle}>, so this parameter changes nothing`;
+    const message = `the scenario never uses <${idle}>, so this parameter has no effect`;
     context.addIssue({ code: 'custom', path: ['grid', idle], message });
   }
   checkLeader(fields, points, context);
@@ -96,7 +96,7 @@ function checkLeader(
   const [point] = points;
   if (point === undefined || MEASURES.get(first)?.needsLeader !== true) return;
   if (!points.every(({ protocol }) => nobodyLeads(protocol))) return;
-  const message = `the scenario cannot yield the measure ${first}: nobody leads in ${protocolName(point.protocol)}; use another measure, such as outage,`;
+  const message = `the scenario cannot produce the measure ${first}: ${protocolName(point.protocol)} has no leader; use another measure, such as outage`;
   context.addIssue({ code: 'custom', path: ['measures', 0], message });
 }
 
@@ -122,7 +122,7 @@ function baseOf(fields: ExperimentFields, folder: string | null, context: z.Refi
   }
   const isName = /^[a-z0-9-]+$/.test(scenario);
   if (!isName && folder === null) {
-    const message = `the scenario "${scenario}" did not come along: put it into this file in place of its name`;
+    const message = `cannot load the scenario file "${scenario}"; include the scenario inline instead`;
     context.addIssue({ code: 'custom', path: ['scenario'], message });
     return undefined;
   }
@@ -173,18 +173,18 @@ function scenarioAt(
     const [issue] = read.error.issues;
     const [field] = issue?.code === 'unrecognized_keys' ? issue.keys : [];
     if (field !== undefined) return say([...(issue?.path ?? []), field], `unknown field "${field}"${there}`);
-    return say(issue?.path ?? [], `${issue?.message ?? 'not of the expected form'}${there}`);
+    return say(issue?.path ?? [], `${issue?.message ?? 'invalid format'}${there}`);
   }
   const scenario = read.data;
   for (const [at, id] of fields.measures.entries()) {
     const missing = MEASURES.get(id)?.missing(scenario);
     if (missing === undefined) continue;
-    const message = `the scenario cannot yield the measure ${id}: ${missing}${there}`;
+    const message = `the scenario cannot produce the measure ${id}: ${missing}${there}`;
     context.addIssue({ code: 'custom', path: ['measures', at], message });
     return undefined;
   }
   if (!scenario.engines.includes(fields.engine)) {
-    const message = `the scenario runs on ${scenario.engines.join(' and ')} only`;
+    const message = `the scenario supports only the ${scenario.engines.join(' and ')} engine`;
     context.addIssue({ code: 'custom', path: ['engine'], message });
   }
   return { scenario, text: stringify(filled) };

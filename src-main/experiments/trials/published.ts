@@ -58,7 +58,7 @@ export function publications(): string[] {
 export function publication(name: string): Publication {
   const known = publications();
   if (!known.includes(name))
-    throw new FileError(`There are no published curves "${name}"; there are ${known.join(', ')}.`);
+    throw new FileError(`Unknown published curves "${name}". Available curves: ${known.join(', ')}.`);
   const { value } = readYamlFile(path.join(publishedFolder(), `${name}.yaml`), publishedSchema);
   const { title, source, licence } = value;
   return { title, source, licence, curves: curvesOf(value.curves) };

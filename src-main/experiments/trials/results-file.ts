@@ -209,15 +209,15 @@ export class ResultsFile {
     if (!isOfExperiment(this.#database, row, experiment)) {
       const same = row.title === experiment.title && row.engine === experiment.engine;
       const what = same
-        ? `"${row.title}" as it was before its file, its seed, a profile or this lab changed`
-        : `another experiment: "${row.title}" by the ${row.engine} engine`;
+        ? `an earlier version of "${row.title}" (its file, its seed, a profile or Quorum Lab has changed)`
+        : `another experiment, "${row.title}" on the ${row.engine} engine`;
       throw new ResultsRefused(
-        `${this.file} holds results of ${what}, begun ${row.started_at}. Name another folder with --out.`,
+        `${this.file} contains results of ${what}, started at ${row.started_at}. Choose another folder with --out.`,
       );
     }
     if (row.pid !== process.pid && recorderAlive(row.pid, row.token))
       throw new ResultsRefused(
-        `${this.file} is being written by another lab (process ${row.pid}). Wait for it, or name another folder with --out.`,
+        `${this.file} is being written by another lab (process ${row.pid}). Wait for it to finish, or choose another folder with --out.`,
       );
   }
 
@@ -318,11 +318,11 @@ interface ExperimentRow {
 /** Throws if the database is not a results file or was written by a newer version. */
 export function demandOurs(database: SqliteDatabase): void {
   if (database.pragma('application_id', { simple: true }) !== APPLICATION_ID)
-    throw new Error('it holds something else');
+    throw new Error('it is a different kind of database');
   const version = Number(database.pragma('user_version', { simple: true }));
   if (version > VERSION)
     throw new ResultsRefused(
-      `${database.name} was written by a later Quorum Lab (results version ${version}; this one knows ${VERSION}). Update Quorum Lab, or name another folder with --out.`,
+      `${database.name} was written by a newer version of Quorum Lab (results version ${version}; this version supports ${VERSION}). Update Quorum Lab, or choose another folder with --out.`,
     );
 }
 
@@ -341,7 +341,7 @@ function openOurs(file: string, isNew: boolean): SqliteDatabase {
     database?.close();
     if (error instanceof ResultsRefused) throw error;
     throw new ResultsRefused(
-      `${file} is no results file of an experiment (${(error as Error).message}). Name another folder with --out.`,
+      `${file} is not an experiment results file (${(error as Error).message}). Choose another folder with --out.`,
     );
   }
 }

@@ -50,7 +50,7 @@ export async function recordSimulatedTrial(
     spools.close();
     mkdirSync(path.dirname(file), { recursive: true });
     const recording = TraceRecording.make(file, spoolFolder, headerOf(experiment, key));
-    await recording.close('complete', result.failure ?? 'the scenario was over');
+    await recording.close('complete', result.failure ?? 'the scenario finished');
     const trace = openDatabase(file, { readonly: true });
     try {
       return { ...result, readings: readings.read(trace) };
