@@ -1,4 +1,4 @@
-/** What came out of an experiment: a row of figures for each point of its grid. */
+/** Summarizes an experiment's results, with one row of statistics per grid point. */
 import { MEASURES } from '../measures/measures.ts';
 import { SPLITS_EXPECTED, TRIALS_MAX } from '../model/results.ts';
 import type { FigureInterval, MeasureFigures } from '../model/results.ts';
@@ -18,21 +18,27 @@ import { seenTo, valuesOf } from './values.ts';
 
 export interface PointSummary {
   readonly labels: Readonly<Record<string, Label>>;
-  /** Trials that showed the first measure. */
+  /** The number of trials that produced the primary measure. */
   readonly trials: number;
-  /** How many of these were given up while it lasted, and after how long at the least. */
+  /** How many of those trials timed out. `censoredAt` is the smallest value at which one did. */
   readonly censored: number;
   readonly censoredAt: number | null;
-  /** Trials that did not show it. */
+  /** The number of trials that did not produce the primary measure. */
   readonly failed: number;
-  /** Why, of the first one. */
+  /** The reason why the first of them failed. */
   readonly failure: string | null;
   readonly figures: Readonly<Record<string, MeasureFigures>>;
-  /** The shares of trials in which something was counted, by their names, and what is expected of them. */
+  /** Named rates, such as the fraction of trials with a split vote, and their predicted values. */
   readonly rates: Readonly<Record<string, number>>;
-  /** The median was to be known to within this share of itself, and the most trials that were allowed did not do; else null. */
+  /**
+   * The relative precision that the stopping rule required for the median, if the trial limit was reached
+   * first. Otherwise null.
+   */
   readonly medianNotWithin: number | null;
-  /** From the published curve, at the quantiles that are known of it, before any trial was given up; null without a curve. */
+  /**
+   * The largest distance from the published curve, at its known quantiles below the earliest timeout. Null if
+   * there is no curve.
+   */
   readonly ksDistance: number | null;
   readonly noise: NoiseSummary | null;
   readonly traces: readonly string[];
@@ -40,7 +46,11 @@ export interface PointSummary {
 
 type SummarisedExperiment = Pick<Experiment, 'measures' | 'quantiles' | 'trials' | 'closedForm'>;
 
-/** Over the trials that are done, at most `counted` of each point. @param reference the place of the point that the others are compared with */
+/**
+ * Summarizes the completed trials, using at most `counted` per point.
+ *
+ * @param reference The index of the point that the others are compared with.
+ */
 export function summarise(
   experiment: Experiment,
   results: ResultsFile,
@@ -56,7 +66,11 @@ export function summarise(
   );
 }
 
-/** @param against null: compared with nothing */
+/**
+ * Summarizes the trials of one grid point.
+ *
+ * @param against The reference to compare with, or null for no comparison.
+ */
 export function summaryOf(
   { measures, quantiles, trials: rule, closedForm }: SummarisedExperiment,
   { labels, values: parameters, published }: Pick<ExperimentPoint, 'labels' | 'values' | 'published'>,
@@ -97,7 +111,7 @@ export function summaryOf(
   };
 }
 
-/** Looked at as far as every trial was seen. */
+/** Compares only the quantiles up to the earliest timeout. */
 function distanceTo({ quantiles }: PublishedCurve, values: Float64Array, allSeenTo: number): number {
   return distanceToQuantiles(
     values,

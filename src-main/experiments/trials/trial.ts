@@ -4,52 +4,52 @@ import type { Experiment } from './experiment.ts';
 import type { ExperimentPoint } from './points.ts';
 import type { Noise } from './noise.ts';
 
-/** One run of one point of an experiment's grid. */
+/** Identifies one trial of one grid point. */
 export interface TrialKey {
-  /** A point of the experiment, from 0. */
+  /** The index of the grid point, starting at 0. */
   readonly point: number;
-  /** From 1. */
+  /** The trial number, starting at 1. */
   readonly number: number;
 }
 
 export interface TrialResult extends TrialKey {
   readonly seed: number;
-  /** By measure. */
+  /** The readings, keyed by measure id. */
   readonly readings: Readonly<Record<string, Reading>>;
-  /** The step that could not be done, and why; null when all were. */
+  /** Describes the step that failed and why. Null if no step failed. */
   readonly failure: string | null;
-  /** What was expected on the way and did not come about. */
+  /** The scenario expectations that were not met. */
   readonly unmet: readonly string[];
-  /** What the machine did to the timers meanwhile; null in virtual time. */
+  /** Machine noise during the trial. Null in virtual time. */
   readonly noise: Noise | null;
-  /** Relative to the folder of the results; null where none was kept. */
+  /** The path of the trace, relative to the results folder. Null if none was kept. */
   readonly trace: string | null;
 }
 
-/** The same trial of every point goes by the same seed. */
+/** Returns a trial's seed. Trial n has the same seed at every grid point. */
 export function seedOf(experimentSeed: number, { number }: TrialKey): number {
   return experimentSeed + number - 1;
 }
 
-/** In the folder of the results. */
+/** Returns the path of a trial's trace, relative to the results folder. */
 export function traceOf({ point, number }: TrialKey): string {
   return `traces/point-${point + 1}-trial-${number}.qlab`;
 }
 
-/** The trial that left this trace; undefined for another file. */
+/** Parses a trace's file name into its trial key. Returns undefined for other files. */
 export function trialOfTrace(file: string): TrialKey | undefined {
   const [, point, number] = /point-(\d+)-trial-(\d+)\.qlab$/.exec(file) ?? [];
   return number === undefined ? undefined : { point: Number(point) - 1, number: Number(number) };
 }
 
-/** Throws for a point that the experiment does not have. */
+/** Returns a trial's grid point. Throws if it does not exist. */
 export function pointOf({ points, title }: Experiment, { point }: TrialKey): ExperimentPoint {
   const found = points[point];
   if (found === undefined) throw new RangeError(`"${title}" has ${points.length} points, not ${point + 1}`);
   return found;
 }
 
-/** What the trace of a trial says of itself. */
+/** Builds the run header for a trial's trace. */
 export function headerOf(experiment: Experiment, key: TrialKey): ReturnType<typeof runHeader> {
   const { scenario, text, protocol, options, labels } = pointOf(experiment, key);
   const where = Object.entries(labels).map(([name, label]) => `${name} ${label}`);

@@ -2,19 +2,25 @@ import { ascending } from '../statistics/quantiles.ts';
 import type { TrialResult } from './trial.ts';
 
 /**
- * The values of a measure over some trials, sorted. One that was given up while it lasted counts as infinite: it would have come behind all
- * others, if it had come at all. Trials that show nothing of the measure are left out.
+ * Returns a measure's values over the trials, sorted. A trial that timed out counts as Infinity, so it sorts
+ * last. Trials without a value are omitted.
  */
 export function valuesOf(trials: readonly TrialResult[], measure: string): Float64Array {
   return readingsOf(trials, measure, () => Infinity);
 }
 
-/** The same, but one that was given up counts as what it had come to by then: any quantile of these is a lower bound of the true one. */
+/**
+ * Like {@link valuesOf}, but a trial that timed out counts as its value at the timeout. Any quantile of the
+ * result is a lower bound on the true one.
+ */
 export function leastValuesOf(trials: readonly TrialResult[], measure: string): Float64Array {
   return readingsOf(trials, measure, (atLeast) => atLeast);
 }
 
-/** Up to where every trial was seen: before the first one was given up. */
+/**
+ * Returns the smallest value at which a trial timed out, or Infinity if none did. Below it, every trial was
+ * fully observed.
+ */
 export function seenTo(trials: readonly TrialResult[], measure: string): number {
   return trials.reduce((least, { readings }) => {
     const reading = readings[measure] ?? null;

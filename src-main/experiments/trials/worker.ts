@@ -1,4 +1,4 @@
-/** The entry of a thread that runs simulated trials. */
+/** Entry point of the worker thread that runs simulated trials. */
 import path from 'node:path';
 import { parentPort, workerData } from 'node:worker_threads';
 import type { CrewStart, TrialDelivery, TrialOrder } from './crew-messages.ts';

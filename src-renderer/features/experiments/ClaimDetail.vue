@@ -10,13 +10,13 @@ import ClaimRun from './ClaimRun.vue';
 import { useClaimsStore } from './claims-store.ts';
 import { useExperimentsStore } from './experiments-store.ts';
 
-/** One claim: the document's words, how it was put to the test, every figure, and the traces. */
+/** The details of one claim: the quotation from the article, the test method, all metrics and the traces. */
 const store = useClaimsStore();
 const experiments = useExperimentsStore();
 const { copy, copied } = useClipboard();
 const claim = computed(() => store.chosen);
 
-/** The newest results of each part. */
+/** The latest results of each of the claim's experiments. */
 const results = computed(() => {
   const parts = new Map<string, string>();
   for (const { id, state } of experiments.results) {

@@ -6,11 +6,11 @@ import { claimDemand, claimValue } from '../../wording/claims.ts';
 import { counted } from '../../wording/figures.ts';
 import { formatMs } from '../../wording/time.ts';
 
-/** All that was measured of a claim. Figures of one kind stand under each other with bars of one scale. */
+/** Lists a claim's metrics. Values of the same metric are grouped, with bars on a common scale. */
 const props = defineProps<{ figures: readonly ClaimFigure[] }>();
 
 const ENGINE = { process: 'on processes', simulation: 'in the simulation' } as const;
-/** Null where some were measured this way and some the other. */
+/** The engine of all metrics, or null if they were measured on different engines. */
 const engine = computed(() => {
   const [first, ...others] = new Set(props.figures.map((figure) => figure.engine));
   return first !== undefined && others.length === 0 ? ENGINE[first] : null;
@@ -27,17 +27,17 @@ const groups = computed(() => {
     return {
       text,
       figures,
-      /** Where the same is asked of them all. */
+      /** The requirement, if it is the same for the whole group. */
       demand: others.length === 0 ? demand : null,
       isJudged: figures.some(({ met }) => met !== null),
       most,
-      // One bar alone tells nothing but how sure its figure is.
+      // A single bar is useful only if it shows a confidence interval.
       hasBars: most > 0 && (figures.length > 1 || figures.some(isRange)),
     };
   });
 });
 
-/** What the machine did at the worst, of figures on processes. */
+/** The worst machine noise among the metrics measured on real processes. */
 const noise = computed(() => {
   const all = props.figures.flatMap((figure) => figure.noise ?? []);
   if (all.length === 0) return null;

@@ -5,7 +5,7 @@ import { useClaimsStore } from './claims-store.ts';
 import ExperimentProgress from './ExperimentProgress.vue';
 import { useExperimentsStore } from './experiments-store.ts';
 
-/** Puts a claim, or all of them, to the test, and shows how far that has come. */
+/** A button that tests one claim or all claims, and shows the progress. */
 const props = defineProps<{ claim?: string }>();
 const store = useClaimsStore();
 const experiments = useExperimentsStore();

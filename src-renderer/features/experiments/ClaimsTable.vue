@@ -11,7 +11,7 @@ import ClaimRun from './ClaimRun.vue';
 import { useClaimsStore } from './claims-store.ts';
 import { useExperimentsStore } from './experiments-store.ts';
 
-/** Every claim of the source document that can be measured, with its verdict. */
+/** Lists the article's testable claims with their verdicts. */
 const store = useClaimsStore();
 const experiments = useExperimentsStore();
 const error = computed(() => store.error ?? experiments.error);

@@ -3,7 +3,7 @@ import { computed } from 'vue';
 import { CLAIM_VERDICTS, tallyOf } from '../../wording/claims.ts';
 import { useClaimsStore } from './claims-store.ts';
 
-/** How many claims hold, and how many do not. */
+/** The number of claims with each verdict. */
 const store = useClaimsStore();
 const tally = computed(() => tallyOf(store.claims));
 </script>

@@ -6,7 +6,7 @@ import InspectorSection from '../../components/InspectorSection.vue';
 import { count } from '../../wording/figures.ts';
 import { useExperimentsStore } from './experiments-store.ts';
 
-/** Which of two ranges of election timeouts has a cluster without a leader for less time: two ranges, one button. */
+/** A form that compares the leaderless time of two election timeout ranges. */
 const experiments = useExperimentsStore();
 const ranges = reactive<{ minMs: number | ''; maxMs: number | '' }[]>([
   { minMs: 150, maxMs: 300 },

@@ -5,7 +5,7 @@ import InspectorSection from '../../components/InspectorSection.vue';
 import { useOutcomeStore } from './outcome-store.ts';
 import { pointName, readAmount } from './points.ts';
 
-/** Between which the quantiles lie of the trials that are looked at. */
+/** Shows the confidence intervals of the focused point's quantiles. */
 const store = useOutcomeStore();
 const facts = computed(() =>
   Object.entries(store.focus?.figures[store.measure]?.intervals ?? {}).map(([name, { from, to }]) => {

@@ -4,18 +4,18 @@ import { defineCommand } from '../../commands/registry.ts';
 import CommandButton from '../../components/CommandButton.vue';
 import { useExperimentsStore } from './experiments-store.ts';
 
-/** Which experiment is to run: one that comes with the lab, or a file of one's own. */
+/** Selects the experiment to run, either a built-in one or a user's file. */
 const experiments = useExperimentsStore();
 const field = useTemplateRef('field');
 const shipped = computed(() => experiments.experiments.filter(({ isOwn }) => !isOwn));
 const own = computed(() => experiments.experiments.filter(({ isOwn }) => isOwn));
-/** What is wrong with the file that was chosen last, or with the experiment that is chosen. */
+/** The error in the last opened file or in the selected experiment. */
 const flaw = computed(() => experiments.fileError ?? experiments.chosen?.flaw ?? null);
 
 function onFile(): void {
   const file = field.value?.files?.[0];
   if (file) void experiments.addFile(file);
-  // The same file may be chosen again when it has been mended.
+  // Reset the input so that the same file can be selected again after it has been fixed.
   if (field.value) field.value.value = '';
 }
 

@@ -4,7 +4,7 @@ import { wholeSpanText, type ResultsId } from '../../../src-main/api/index.ts';
 import { count } from '../../wording/figures.ts';
 import { useExperimentsStore } from './experiments-store.ts';
 
-/** How far an experiment has come, with what ends it or lets it go on. */
+/** Shows an experiment's progress, with buttons to stop or resume it. */
 const props = defineProps<{ id: ResultsId }>();
 const experiments = useExperimentsStore();
 

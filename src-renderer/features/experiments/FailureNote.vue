@@ -4,7 +4,7 @@ import { count, counted } from '../../wording/figures.ts';
 import { useOutcomeStore } from './outcome-store.ts';
 import { pointName } from './points.ts';
 
-/** How many trials showed nothing of what the experiment is about, and why the first of them did not. */
+/** Reports how many trials did not produce the primary measure, and why the first one failed. */
 const store = useOutcomeStore();
 const failed = computed(() => store.points.filter((point) => point.failed > 0));
 const text = computed(() => {

@@ -5,7 +5,7 @@ import InspectorSection from '../../components/InspectorSection.vue';
 import { formatMs } from '../../wording/time.ts';
 import { useOutcomeStore } from './outcome-store.ts';
 
-/** What the machine did to the trials that are looked at. */
+/** Shows the machine noise during the focused point's trials. */
 const store = useOutcomeStore();
 const noise = computed(() => store.focus?.noise ?? null);
 const facts = computed(() => {

@@ -12,11 +12,14 @@ import PointComparisons from './PointComparisons.vue';
 import { pointName } from './points.ts';
 import SelectedTrials from './SelectedTrials.vue';
 
-/** What the experiment is, the figures of its points, and the trials that are selected. */
+/**
+ * The inspector for experiment results: the description, each configuration's statistics and the selected
+ * trials.
+ */
 const experiments = useExperimentsStore();
 const store = useOutcomeStore();
 const colourOf = usePointColours();
-/** All of the description is shown. */
+/** True if the description is expanded. */
 const isLong = ref(false);
 const last = computed(() => store.outcome?.quantiles.filter((percent) => percent > 50).at(-1));
 const hasPublished = computed(() => store.points.some(({ ksDistance }) => ksDistance !== null));

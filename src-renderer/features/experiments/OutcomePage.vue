@@ -23,7 +23,7 @@ import type { TrialRow } from './points.ts';
 import { boxesSql, distributionsSql } from './results-sql.ts';
 import TrialsPanes from './TrialsPanes.vue';
 
-/** What came out of an experiment: its distributions over the published ones, and every trial. */
+/** The results page of an experiment: its distributions, any published curves, and the individual trials. */
 const props = defineProps<{ form: 'cdf' | 'histogram' | 'boxes'; asTable: boolean; published: boolean }>();
 const store = useOutcomeStore();
 const colourOf = usePointColours();
@@ -90,7 +90,7 @@ const figures = computed(() => {
 
 const conclusion = computed(() => conclusionOf(store.points, store.measure, store.unit));
 const shownPoints = computed(() => store.points.filter(({ point }) => colourOf(point) !== null));
-/** Of more curves the bands would hide each other. */
+/** With more curves than this, the confidence bands would overlap too much. */
 const BANDS_MAX = 3;
 const hasBands = computed(() => shownPoints.value.length <= BANDS_MAX);
 const series = computed(() => {
@@ -107,7 +107,7 @@ const series = computed(() => {
       published: false,
     };
   });
-  // They are about the first measure.
+  // Published curves apply only to the primary measure.
   if (!props.published || !isFirst.value) return own;
   const curves = shownPoints.value.flatMap((point) =>
     point.published === null
@@ -136,19 +136,19 @@ const legend = computed((): LegendEntry[] => {
   return [
     ...own.map(({ name, colour, point }): LegendEntry => {
       const trials = store.rowsByPoint.get(point)?.length ?? 0;
-      // On the screen the table of points says how many there were.
+      // Exported charts include the sample size. On screen, it is shown elsewhere.
       return { name: appearance.isOnPaper ? `${name} (n = ${count(trials)})` : name, colour, form: 'line' };
     }),
     ...(isFunction && hasPublished ? [{ name: 'published', colour: t2, form: 'dashed' } as const] : []),
     ...(isFunction && hasBands.value ? [{ name: '95 % confidence', colour: t2, form: 'band' } as const] : []),
   ];
 });
-/** A figure in a paper has to say how it came about. */
+/** The source line for exported charts, which says how the data was produced. */
 const source = computed(() => {
   const { title: name = '', engine = 'simulation', seed = 0 } = store.outcome ?? {};
   return `${name}. ${engine === 'simulation' ? 'Simulated' : 'On real processes'}, seed ${seed}. Quorum Lab.`;
 });
-/** The file says what is in it. */
+/** The export file name, which includes the names of the visible points if there are few. */
 const fileOfShown = computed(() => {
   const names = shownPoints.value.map(pointName).filter((name) => !file.value.includes(name));
   return names.length > 0 && names.length <= BANDS_MAX ? `${file.value} ${names.join(' ')}` : file.value;
@@ -229,7 +229,7 @@ const table = computed<ChartTable>(() => {
   };
 });
 
-/** To the trial whose value is nearest to the one pressed. */
+/** Selects the trial whose value is closest to the clicked one. */
 function selectNearest(point: number, value: number): void {
   const rows = store.rowsByPoint.get(point) ?? [];
   const values = rows.map((row) => row.value);

@@ -6,7 +6,7 @@ import { counted } from '../../wording/figures.ts';
 import { useOutcomeStore } from './outcome-store.ts';
 import { pointName, readChance } from './points.ts';
 
-/** How much the trials of each point differ from those of one of them, and whether that may be chance. */
+/** Compares each grid point with the reference point and shows the statistical significance. */
 const store = useOutcomeStore();
 const isTime = computed(() => store.unit === 'ms');
 const reference = computed(() => store.points.find(({ point }) => point === store.reference));

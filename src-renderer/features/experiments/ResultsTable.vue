@@ -3,7 +3,7 @@ import type { ResultsSummary } from '../../../src-main/api/index.ts';
 import { bytes, count, wallClock } from '../../wording/figures.ts';
 import { useExperimentsStore } from './experiments-store.ts';
 
-/** Every time that an experiment was run on this machine, the newest first. */
+/** Lists all experiment runs on this machine, newest first. */
 const experiments = useExperimentsStore();
 
 const STATE: Record<ResultsSummary['state'], { text: string; tone: string }> = {

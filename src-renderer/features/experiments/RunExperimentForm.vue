@@ -8,7 +8,7 @@ import { count, counted } from '../../wording/figures.ts';
 import ExperimentChoice from './ExperimentChoice.vue';
 import { useExperimentsStore } from './experiments-store.ts';
 
-/** Runs one of the experiments that come with the lab, or one's own. */
+/** The form for running a built-in or user-supplied experiment. */
 const experiments = useExperimentsStore();
 const connection = useConnectionStore();
 const engine = ref<TrialEngine>('simulation');
@@ -20,7 +20,7 @@ watch(
   (one) => {
     if (one === undefined || one.flaw !== null) return;
     if (one.isOwn) {
-      // Whoever wrote the file has said how it is to run.
+      // For a user's file, default to the engine and trial count that it specifies.
       engine.value = one.engine;
       trials.value = one.trials;
     } else if (!one.engines.includes(engine.value)) engine.value = one.engine;
@@ -43,7 +43,7 @@ const problem = computed(() => {
   if (trials.value > TRIALS_MAX) return `No more than ${count(TRIALS_MAX)} trials.`;
   return Number.isInteger(trials.value) && trials.value >= 2 ? null : 'It takes 2 trials at least.';
 });
-/** Some experiments have points that are only simulated. */
+/** The number of points depends on the engine, because some run only in the simulation. */
 const points = computed(() => chosen.value?.points[engine.value] ?? 0);
 const obstacle = computed(() => {
   if (connection.state === 'lost') return 'The connection to the lab is lost.';

@@ -6,7 +6,7 @@ import { formatMs } from '../../wording/time.ts';
 import { useOutcomeStore } from './outcome-store.ts';
 import { pointName } from './points.ts';
 
-/** The trials under the brush, the slowest first, each with the way to its trace. */
+/** Lists the trials selected with the brush, slowest first, each with a button that opens its trace. */
 const store = useOutcomeStore();
 const LISTED_MAX = 8;
 
@@ -30,12 +30,12 @@ const words = computed(() => {
         : ` ${count(split)} had split votes.`;
   return `${count(selected.length)} of ${isWhole ? '' : 'the first '}${counted(rows.length, 'trial')}.${votes}`;
 });
-/** The same as dragging, for the keyboard. */
+/** A threshold input, as the keyboard alternative to dragging. */
 const over = computed({
   get: () => {
     if (store.brush === null) return null;
     const [least] = store.brush.values;
-    // What was typed stays as it is; of what was dragged over, a tenth is enough.
+    // Show a typed value unchanged, and round a dragged one to one decimal place.
     return store.brush.trials[1] === Infinity ? least : Math.round(least * 10) / 10;
   },
   set: (least: number | null | '') => {

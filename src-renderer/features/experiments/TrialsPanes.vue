@@ -12,14 +12,17 @@ import { usePointColours } from './point-colours.ts';
 import { pointName, pointTitle, readAmount, wordsOf } from './points.ts';
 import { phasesSql, trialsSql } from './results-sql.ts';
 
-/** The trials of one point: each as a dot to be selected, and the selected ones split into their parts. */
+/**
+ * Two charts for the focused point: a selectable dot per trial, and the selected trials broken down into
+ * phases.
+ */
 defineProps<{ asTable: boolean; sqlOf: string; file: string }>();
 const store = useOutcomeStore();
 const colourOf = usePointColours();
 const appearance = useAppearanceStore();
 const dotsChart = useTemplateRef('dotsChart');
 const phasesChart = useTemplateRef('phasesChart');
-/** More bars would be hairs. */
+/** More bars than this would be too thin to see. */
 const BARS_MAX = 64;
 
 const name = computed(() => (store.focus ? pointName(store.focus) : ''));
@@ -55,7 +58,7 @@ const phases = computed(() => {
   return hasCommit ? [...all, { name: 'first commit', colour: ok }] : all;
 });
 
-/** The measure that is looked at, and its parts. */
+/** The ids of the selected measure and its components. */
 const parts = computed(() => Object.keys(store.rows[0]?.parts ?? {}));
 const drawnSql = computed(() =>
   phasesSql(

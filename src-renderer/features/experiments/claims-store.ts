@@ -8,7 +8,7 @@ import { claimOfResults } from './claim-results.ts';
 import { useExperimentsStore } from './experiments-store.ts';
 import { useTrialTrace } from './trial-trace.ts';
 
-/** What the source document claims, and what came out when it was put to the test. */
+/** Holds the article's claims and their test results. */
 export const useClaimsStore = defineStore('claims', () => {
   const bridge = useBridge();
   const announcer = useAnnouncer();
@@ -18,15 +18,15 @@ export const useClaimsStore = defineStore('claims', () => {
   const loaded = ref(false);
   const error = ref<string | null>(null);
   const chosenId = ref<string | null>(null);
-  /** The trace that is being opened, by its place among the claim's. */
+  /** The index of the claim's trace that is being opened. */
   const opening = ref<number | null>(null);
   const chosen = computed(
     () => claims.value.find(({ id }) => id === chosenId.value) ?? claims.value[0] ?? null,
   );
 
-  /** The claim that is being put to the test, and the experiment of it that runs. */
+  /** The claim and experiment that are currently running. */
   const measuring = computed(() => claimOfResults(experiments.running?.id ?? ''));
-  // With each that ends there may be a verdict more.
+  // Reload after each experiment, since it may have completed a verdict.
   watch(
     () => experiments.running?.id,
     (_, before) => {
@@ -44,7 +44,7 @@ export const useClaimsStore = defineStore('claims', () => {
     loaded.value = true;
   }
 
-  /** One of the traces that were kept of a claim's trials. */
+  /** Opens one of the traces kept from a claim's trials. */
   async function openTrace(claim: string, trace: number): Promise<void> {
     if (opening.value !== null) return;
     opening.value = trace;

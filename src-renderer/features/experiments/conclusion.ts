@@ -1,4 +1,7 @@
-/** The comparison of two points as text: the size of the difference, the number of trials, and its significance. Pure. */
+/**
+ * Describes the comparison of two grid points: the size of the difference, the number of trials and the
+ * significance.
+ */
 import { effectSize } from '../../../src-main/api/index.ts';
 import type { PointOutcome } from '../../../src-main/api/index.ts';
 import { count, counted } from '../../wording/figures.ts';
@@ -6,7 +9,7 @@ import { pointTitle, readAmount, readChance } from './points.ts';
 
 const SIGNIFICANCE_LEVEL = 0.05;
 
-/** Null unless there are exactly two points and their comparison is complete. */
+/** Returns the summary text, or null unless there are exactly two points and their comparison is complete. */
 export function conclusionOf(points: readonly PointOutcome[], measure: string, unit: string): string | null {
   const [one, other, ...more] = points;
   if (one === undefined || other === undefined || more.length > 0) return null;
@@ -33,10 +36,10 @@ export function conclusionOf(points: readonly PointOutcome[], measure: string, u
   return [size, significance, splitsOf([high, low])].filter(Boolean).join(' ');
 }
 
-/** More of them than that are why it takes longer. */
+/** If the split-vote rates differ by more than this, split votes are given as the explanation. */
 const SPLITS_MORE = 0.05;
 
-/** Votes that nobody won are why close timeouts take long. */
+/** Describes the split-vote rates, which explain why a narrow timeout range is slow. */
 function splitsOf(points: readonly PointOutcome[]): string {
   const shares = points.map(({ rates }) => rates['splitVoteRate']);
   const [slow, quick] = shares;

@@ -3,12 +3,12 @@ import type { ChartTable } from '../../components/charts/chart-table.ts';
 import type { useBridge } from '../../stores/bridge.ts';
 import { count } from '../../wording/figures.ts';
 
-/** So many measures are answered at once. */
+/** The maximum number of measures per request. */
 const MEASURES_MAX = 8;
 
 /**
- * Every trial of an experiment with all that was measured of it, a row each, for other tools. Throws a sentence where a point has more trials than
- * the lab lists.
+ * Builds an export table with one row per trial and all of its measures. Throws a user-facing error if a
+ * point has more trials than the lab lists.
  */
 export async function everyTrial(
   bridge: ReturnType<typeof useBridge>,

@@ -18,10 +18,13 @@ import { useTried } from '../../stores/tried.ts';
 import { useViewStore } from '../../stores/view.ts';
 import { sentenceOf } from '../../wording/figures.ts';
 
-/** In UTF-8 a file has at least as many bytes as characters. */
+/**
+ * A UTF-8 file has at least as many bytes as characters, so this byte limit also enforces the character
+ * limit.
+ */
 const FILE_BYTES_MAX = EXPERIMENT_CHARS_MAX;
 
-/** Which experiments there are, what has been run, and the one that runs. */
+/** Holds the available experiments, their past results and the running experiment. */
 export const useExperimentsStore = ofTheWindow(
   defineStore('experiments', () => {
     const bridge = useBridge();
@@ -31,25 +34,25 @@ export const useExperimentsStore = ofTheWindow(
     const results = shallowRef<readonly ResultsSummary[]>([]);
     const running = shallowRef<RunningExperiment | null>(null);
     const loaded = ref(false);
-    /** Its error also says why an experiment came to an early end. */
+    /** `error` also reports why an experiment ended early. */
     const { error, attempt } = useTried();
-    /** An experiment is being started. */
+    /** True while an experiment is being started. */
     const starting = ref(false);
-    /** The results that are looked at; null: the list. */
+    /** The id of the open results, or null while the list is shown. */
     const openId = ref<ResultsId | null>(null);
     const page = ref<'results' | 'claims'>('results');
-    /** The experiment that the form is set to; empty before there are any. */
+    /** The experiment selected in the form. Empty until the list has loaded. */
     const chosenName = ref('');
     const chosen = computed(() => experiments.value.find(({ name }) => name === chosenName.value));
-    /** Why the file that was sent last is no experiment: file, line and column, and what would be right. */
+    /** The validation error of the last opened file, with its line and column. */
     const fileError = ref<string | null>(null);
     const byId = computed(() => new Map(results.value.map((one) => [one.id, one])));
 
     let isListed = false;
-    /** What the lab last said had gone wrong. */
+    /** The last error that the lab reported. */
     let told: string | null = null;
 
-    /** Is told of results as long as somebody looks. Returns what ends it. */
+    /** Subscribes to updates of the results, and returns a function that unsubscribes. */
     function look(): () => void {
       if (!isListed) void load();
       return bridge.subscribe('experiments', {}, (snapshot) => {
@@ -59,7 +62,7 @@ export const useExperimentsStore = ofTheWindow(
             ended?.state === 'complete' ? `“${ended.title}” is done.` : 'The experiment was interrupted.',
           );
         }
-        // With every step of the one that runs all come again, and seldom anything in them is new.
+        // Every progress update resends the whole list, which rarely changes, so avoid needless re-rendering.
         if (JSON.stringify(snapshot.results) !== JSON.stringify(results.value))
           results.value = snapshot.results;
         running.value = snapshot.running;
@@ -79,7 +82,7 @@ export const useExperimentsStore = ofTheWindow(
       if (chosen.value === undefined) chosenName.value = experiments.value[0]?.name ?? '';
     }
 
-    /** A file of one's own that was dropped or chosen: it joins the others, and the form is set to it. */
+    /** Adds a dropped or opened file to the user's experiments and selects it. */
     async function addFile(file: WindowFile): Promise<void> {
       view.show('experiments');
       page.value = 'results';
@@ -116,7 +119,7 @@ export const useExperimentsStore = ofTheWindow(
       });
       starting.value = false;
     }
-    /** Makes an experiment of the ranges, which joins one's own, and runs it. */
+    /** Generates an experiment from the ranges, adds it to the user's experiments and runs it. */
     async function compareTimeouts(ranges: TimeoutRange[]): Promise<void> {
       starting.value = true;
       await attempt(async () => {
@@ -127,7 +130,7 @@ export const useExperimentsStore = ofTheWindow(
       });
       starting.value = false;
     }
-    /** By their ids; none: all. */
+    /** Tests the claims with these ids, or all claims if the list is empty. */
     async function measureClaims(claims: string[]): Promise<void> {
       starting.value = true;
       await attempt(() => bridge.call('measureClaims', { claims }));

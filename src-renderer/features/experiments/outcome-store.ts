@@ -10,12 +10,12 @@ import { useExperimentsStore } from './experiments-store.ts';
 import { selectedTrials, SHOWN_MAX, togglePoint, trialRows } from './points.ts';
 import { useTrialTrace } from './trial-trace.ts';
 
-/** Between two looks at results that grow. */
+/** The refresh interval while new trials are arriving. */
 const GROWING_MS = 1_000;
-/** What tells why a trial took so long, where it was measured. */
+/** Measures that explain a slow trial. They are loaded if the experiment has them. */
 const PARTS = ['detection', 'campaign', 'firstCommit', 'splitVotes'];
 
-/** What came out of the experiment that is open, what of it is shown, and which trials are selected. */
+/** Holds the results of the open experiment, the visible curves and the selected trials. */
 export const useOutcomeStore = defineStore('outcome', () => {
   const bridge = useBridge();
   const experiments = useExperimentsStore();
@@ -27,11 +27,11 @@ export const useOutcomeStore = defineStore('outcome', () => {
   const error = ref<string | null>(null);
   const wantedMeasure = ref<string | null>(null);
   const wantedReference = ref<number | null>(null);
-  /** By hue; null: a hue that is free. */
+  /** The point shown in each colour slot, or null if the slot is free. */
   const shown = ref<(number | null)[]>([]);
   const focused = ref<number | null>(null);
   const brush = shallowRef<Brush | null>(null);
-  /** Somebody has said which points to show; until then those that come in are shown. */
+  /** True once the user has chosen which points to show. Until then, new points are shown automatically. */
   let isChosen = false;
   /** The trial whose trace is being opened. */
   const opening = ref<number | null>(null);
@@ -43,18 +43,18 @@ export const useOutcomeStore = defineStore('outcome', () => {
       brush.value = null;
     },
   });
-  /** The point that the others are compared with; null where there is no other. */
+  /** The point that the others are compared with. Null if there is only one point. */
   const reference = computed({
     get: () => wantedReference.value ?? outcome.value?.reference ?? null,
     set: (next: number | null) => (wantedReference.value = next),
   });
-  /** The unit of the measure; a count has none. */
+  /** The unit of the selected measure. Empty for a count. */
   const unit = computed(() => {
     const found = outcome.value?.measures.find(({ id }) => id === measure.value)?.unit ?? 'ms';
     return found === 'count' ? '' : found;
   });
   const points = computed(() => outcome.value?.points ?? []);
-  /** The point whose trials are shown one by one. */
+  /** The point whose individual trials are shown. */
   const focus = computed<PointOutcome | null>(
     () => points.value.find(({ point }) => point === focused.value) ?? points.value[0] ?? null,
   );
@@ -62,11 +62,11 @@ export const useOutcomeStore = defineStore('outcome', () => {
     () => new Map(trials.value.map((one) => [one.point, trialRows(one, measure.value)])),
   );
   const rows = computed(() => rowsByPoint.value.get(focus.value?.point ?? -1) ?? []);
-  /** How many trials the focused point has; more than there are rows where it has very many. */
+  /** The total number of trials at the focused point, which can exceed the number of rows. */
   const total = computed(() => trials.value.find(({ point }) => point === focus.value?.point)?.total ?? 0);
   const selected = computed(() => selectedTrials(rows.value, brush.value));
 
-  /** From 1; null for a point that is not shown. */
+  /** Returns a point's colour slot, starting at 1, or null if the point is hidden. */
   function hueOf(point: number): number | null {
     const hue = shown.value.indexOf(point);
     return hue === -1 ? null : hue + 1;
@@ -84,7 +84,7 @@ export const useOutcomeStore = defineStore('outcome', () => {
 
   let refreshing: Promise<void> | undefined;
   let isAsked = false;
-  /** One at a time: who asks meanwhile gets another one after it. */
+  /** Reloads the results. Calls made during a reload trigger one more reload afterwards. */
   function refresh(): Promise<void> {
     isAsked = true;
     refreshing ??= refreshWhileAsked();
@@ -98,7 +98,7 @@ export const useOutcomeStore = defineStore('outcome', () => {
     refreshing = undefined;
   }
 
-  /** Answers to what nobody wants to see any more are let go. */
+  /** Loads the results, discarding the response if the selection has changed in the meantime. */
   async function look(): Promise<void> {
     const resultsId = experiments.openId;
     const wanted = wantedMeasure.value;
@@ -126,19 +126,19 @@ export const useOutcomeStore = defineStore('outcome', () => {
     }
   }
 
-  /** At first those that have a median. */
+  /** Chooses the initially visible points, preferring those that have a median. */
   function show({ points: all, measures }: ResultsOutcome): void {
     const [first] = measures;
     const known = all.filter(({ figures }) => (figures[first?.id ?? '']?.medianFrom ?? null) !== null);
     const some = (known.length > 0 ? known : all).slice(0, SHOWN_MAX);
     shown.value = some.map(({ point }) => point);
-    // The one in the middle is the likeliest to be typical.
+    // Focus the point with the middle median, as the most typical one.
     const medianOf = ({ figures }: PointOutcome): number => figures[first?.id ?? '']?.medianFrom ?? 0;
     const rising = [...some].sort((one, other) => medianOf(one) - medianOf(other));
     focused.value = rising[rising.length >> 1]?.point ?? null;
   }
 
-  /** Opens a trial's trace where its leader was lost. */
+  /** Opens a trial's trace at the time when its leader was lost. */
   async function openTrial(point: number, trial: number): Promise<void> {
     const resultsId = experiments.openId;
     if (resultsId === null || opening.value !== null) return;

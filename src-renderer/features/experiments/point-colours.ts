@@ -1,7 +1,7 @@
 import { useAppearanceStore } from '../../stores/appearance.ts';
 import { useOutcomeStore } from './outcome-store.ts';
 
-/** In which colour a point of the open experiment is drawn; null where its curve is not shown. */
+/** Returns a function that maps a grid point to its colour, or to null if its curve is hidden. */
 export function usePointColours(): (point: number) => string | null {
   const store = useOutcomeStore();
   const appearance = useAppearanceStore();

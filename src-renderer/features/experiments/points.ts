@@ -1,17 +1,17 @@
-/** The points of an experiment's grid and their trials, as the window speaks of them. Pure. */
+/** Helpers for displaying and selecting an experiment's grid points and trials. */
 import type { PointOutcome, PointTrials } from '../../../src-main/api/index.ts';
 import { isWithin } from '../../components/charts/brush.ts';
 import type { Brush } from '../../components/charts/brush.ts';
 import { count } from '../../wording/figures.ts';
 import { formatMs } from '../../wording/time.ts';
 
-/** `150-300`; of several parameters all values. */
+/** Returns a point's parameter values as a name, such as `150-300`. */
 export function pointName({ labels }: Pick<PointOutcome, 'labels'>): string {
   const values = Object.values(labels).map(String);
   return values.length === 0 ? 'all trials' : values.join(' · ');
 }
 
-/** The same where it stands on a chart: `150–300 ms` for a range of timeouts. */
+/** Returns a point's title for charts, such as `150–300 ms` for a timeout range. */
 export function pointTitle({ labels }: Pick<PointOutcome, 'labels'>): string {
   const values = Object.entries(labels).map(([parameter, value]) => {
     const [, from, to] = (parameter === 'range' && /^([\d.]+)-([\d.]+)$/.exec(String(value))) || [];
@@ -20,33 +20,33 @@ export function pointTitle({ labels }: Pick<PointOutcome, 'labels'>): string {
   return values.length === 0 ? 'all trials' : values.join(' · ');
 }
 
-/** `splitVoteRate` → `split vote rate`, as a column is called. */
+/** Converts an id into a column heading: `splitVoteRate` → `split vote rate`. */
 export function wordsOf(id: string): string {
   return id.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
 }
 
-/** Whole numbers as such, others to three digits. */
+/** Formats integers exactly and other numbers to three digits. */
 export function readAmount(value: number): string {
   return Number.isInteger(value) ? count(value) : formatMs(value);
 }
 
-/** How often chance alone shows as much: `0.032`, `< 0.001`. */
+/** Formats a p-value: `0.032`, `< 0.001`. */
 export function readChance(p: number): string {
   return p < 0.001 ? '< 0.001' : p.toFixed(3);
 }
 
-/** One trial, with all that was asked for of it. */
+/** One trial with the values of all loaded measures. */
 export interface TrialRow {
   readonly trial: number;
-  /** The value of the measure that is looked at; null: it showed nothing. */
+  /** The value of the selected measure, or null if the trial produced none. */
   readonly value: number | null;
-  /** Given up: its value is at least so much. */
+  /** True if the trial timed out, so that its value is a lower bound. */
   readonly open: boolean;
   readonly recorded: boolean;
   readonly parts: Readonly<Record<string, number | null>>;
 }
 
-/** In the order of their numbers. */
+/** Converts a point's trials into rows, ordered by trial number. */
 export function trialRows(trials: PointTrials, measure: string): TrialRow[] {
   const open = new Set(trials.open);
   const recorded = new Set(trials.recorded);
@@ -61,17 +61,20 @@ export function trialRows(trials: PointTrials, measure: string): TrialRow[] {
   }));
 }
 
-/** The trials within the brush, the slowest first; without one, all. */
+/** Returns the trials within the brush (all trials if there is none), slowest first. */
 export function selectedTrials(rows: readonly TrialRow[], brush: Brush | null): TrialRow[] {
   return rows
     .filter(({ trial, value }) => value !== null && (brush === null || isWithin(brush, trial, value)))
     .sort((one, other) => (other.value ?? 0) - (one.value ?? 0));
 }
 
-/** So many distributions can be told apart. */
+/** The maximum number of curves that can be distinguished by colour. */
 export const SHOWN_MAX = 6;
 
-/** Shows a point, or takes it away; of too many the one goes that was shown longest. The places keep their hues. */
+/**
+ * Shows or hides a point, reusing a free colour slot if there is one. If all slots are taken, the first point
+ * is hidden.
+ */
 export function togglePoint(shown: readonly (number | null)[], point: number): (number | null)[] {
   if (shown.includes(point)) return shown.map((one) => (one === point ? null : one));
   const free = shown.indexOf(null);

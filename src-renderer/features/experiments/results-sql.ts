@@ -1,9 +1,9 @@
 /**
- * The queries behind the charts of an experiment, as anybody can ask them of its results file. `point.trials` says how many of a point's
- * trials count; while it is null, all.
+ * The SQL behind the experiment charts, which users can run on the results file. `point.trials` is the number
+ * of trials that count; while it is null, all of them do.
  */
 
-/** Every value with the share of its point's trials that is at most as large; trials that were given up come behind all others. */
+/** Returns SQL for each point's cumulative distribution. Trials that timed out sort last. */
 export function distributionsSql(measure: string): string {
   return `SELECT p.parameters, v.trial, v.value, v.at_least,
   cume_dist() OVER (PARTITION BY v.point ORDER BY v.at_least, v.value) AS share
@@ -12,7 +12,10 @@ WHERE v.measure = '${measure}' AND v.value IS NOT NULL AND v.trial <= coalesce(p
 ORDER BY v.point, share`;
 }
 
-/** The quarters of each point's values; null where one falls on trials that were given up, which come behind all others. */
+/**
+ * Returns SQL for each point's quartiles. A quartile is null if it falls among trials that timed out, which
+ * sort last.
+ */
 export function boxesSql(measure: string): string {
   return `WITH ranked AS (
   SELECT parameters, point, iif(at_least, NULL, value) AS value,
@@ -28,7 +31,7 @@ SELECT parameters, count,
 FROM ranked GROUP BY point`;
 }
 
-/** Some trials of one point with several of their measures side by side, in the order of their numbers. */
+/** Returns SQL for the given trials of one point, with one column per measure, ordered by trial number. */
 export function phasesSql(measures: readonly string[], point: number, trials: readonly number[]): string {
   const parts = measures.map((measure) => `max(value) FILTER (WHERE measure = '${measure}') AS ${measure}`);
   return `SELECT trial,
@@ -37,7 +40,7 @@ FROM value WHERE point = ${point} AND trial IN (${trials.join(', ')})
 GROUP BY trial ORDER BY trial`;
 }
 
-/** The trials of one point, the slowest first. */
+/** Returns SQL for the trials of one point, slowest first. */
 export function trialsSql(measure: string, point: number): string {
   return `SELECT t.trial, t.seed, v.value, v.at_least, t.failure, t.trace
 FROM trial t JOIN point p USING (point)

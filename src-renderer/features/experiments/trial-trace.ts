@@ -4,7 +4,10 @@ import { useRunStore } from '../../stores/run.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
 import { useViewStore } from '../../stores/view.ts';
 
-/** Shows the trace of a trial where its leader was lost, or else where the last fault began. */
+/**
+ * Returns a function that opens a trial's trace at the loss of its leader or, if there was none, at the start
+ * of the last fault.
+ */
 export function useTrialTrace(): (runId: RunId) => Promise<void> {
   const run = useRunStore();
   const cursor = useCursorStore();
