@@ -45,7 +45,8 @@ export function trialOfTrace(file: string): TrialKey | undefined {
 /** Returns a trial's grid point. Throws if it does not exist. */
 export function pointOf({ points, title }: Experiment, { point }: TrialKey): ExperimentPoint {
   const found = points[point];
-  if (found === undefined) throw new RangeError(`"${title}" has ${points.length} points, not ${point + 1}`);
+  if (found === undefined)
+    throw new RangeError(`"${title}" has no configuration ${point + 1}; it has only ${points.length}`);
   return found;
 }
 

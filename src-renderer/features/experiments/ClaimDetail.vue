@@ -49,7 +49,7 @@ function showResults(id: string): void {
       <ClaimRun class="mt-2" :claim="claim.id" />
     </InspectorSection>
     <ClaimFigures v-if="claim.measured.length > 0" :figures="claim.measured" />
-    <InspectorSection v-if="results.length > 0" title="Figures of every trial">
+    <InspectorSection v-if="results.length > 0" title="Results by trial">
       <ul class="flex flex-wrap gap-1.5">
         <li v-for="one in results" :key="one.id">
           <button type="button" class="chip" @click="showResults(one.id)">{{ one.part }}</button>
@@ -70,10 +70,10 @@ function showResults(id: string): void {
         </li>
       </ul>
     </InspectorSection>
-    <InspectorSection title="How">
+    <InspectorSection title="Method">
       <p class="mb-2">{{ claim.how }}</p>
       <p v-if="claim.measuredAt" class="mb-2 text-t2">Measured {{ wallClock(claim.measuredAt) }}.</p>
-      <p class="mb-1 text-t2">From a terminal, in the folder of Quorum Lab:</p>
+      <p class="mb-1 text-t2">To measure it again, run this in the Quorum Lab folder:</p>
       <div class="flex items-start gap-2">
         <code class="mono min-w-0 flex-1 rounded border border-line bg-s0 px-2 py-1 wrap-anywhere">{{
           claim.command

@@ -9,7 +9,7 @@ import { formatMs } from '../../wording/time.ts';
 /** Lists a claim's metrics. Values of the same metric are grouped, with bars on a common scale. */
 const props = defineProps<{ figures: readonly ClaimFigure[] }>();
 
-const ENGINE = { process: 'on processes', simulation: 'in the simulation' } as const;
+const ENGINE = { process: 'on real processes', simulation: 'in the simulation' } as const;
 /** The engine of all metrics, or null if they were measured on different engines. */
 const engine = computed(() => {
   const [first, ...others] = new Set(props.figures.map((figure) => figure.engine));
@@ -43,7 +43,7 @@ const noise = computed(() => {
   if (all.length === 0) return null;
   const late = Math.max(...all.map(({ timerLateMsP50 }) => timerLateMsP50 ?? 0));
   const stolen = Math.max(...all.map((one) => one.stolen ?? 0));
-  return `Noise: timers ${formatMs(late)} ms late, ${(stolen * 100).toFixed(1)} % of the CPU stolen, at the worst point.`;
+  return `Worst-case noise: timers ${formatMs(late)} ms late, ${(stolen * 100).toFixed(1)} % of CPU time stolen.`;
 });
 
 function isRange({ from, to }: ClaimFigure): boolean {
@@ -78,7 +78,7 @@ const share = (value: number | null, most: number): string =>
             >
               <template v-if="figure.met !== null">
                 <span aria-hidden="true">{{ figure.met ? '✓' : '✗' }}</span>
-                <span class="sr-only">{{ figure.met ? 'as it should be' : 'not as it should be' }}</span>
+                <span class="sr-only">{{ figure.met ? 'requirement met' : 'requirement not met' }}</span>
               </template>
             </span>
           </div>
@@ -101,7 +101,7 @@ const share = (value: number | null, most: number): string =>
       </ul>
     </div>
     <p v-if="figures.some(isRange)" class="text-small text-t2">
-      Between the two marks on a bar the figure lies with 95 % confidence.
+      The two marks on a bar show the 95 % confidence interval.
     </p>
     <p v-if="noise" class="text-small text-t2">{{ noise }}</p>
   </InspectorSection>

@@ -17,8 +17,8 @@ const running = computed(() => {
   return isOurs ? experiments.running : null;
 });
 const obstacle = computed(() => {
-  if (connection.state === 'lost') return 'The connection to the lab is lost.';
-  return experiments.running === null ? null : 'An experiment runs already.';
+  if (connection.state === 'lost') return 'The connection to the lab was lost.';
+  return experiments.running === null ? null : 'An experiment is already running.';
 });
 </script>
 
@@ -32,7 +32,7 @@ const obstacle = computed(() => {
     type="button"
     class="button"
     :disabled="obstacle !== null || experiments.starting"
-    :title="obstacle ?? 'In the simulation. What that cannot show runs on processes.'"
+    :title="obstacle ?? 'Anything that cannot be simulated runs on real processes.'"
     @click="experiments.measureClaims(claim === undefined ? [] : [claim])"
   >
     {{

@@ -23,13 +23,17 @@ const rows = computed(() => store.claims.map((claim) => ({ claim, figure: leadin
 <template>
   <div class="flex h-full min-h-0 flex-col">
     <p v-if="error" class="border-b border-line px-4 py-2 text-fault" role="alert">{{ error }}</p>
+    <p class="CLASSHERE">
+      These claims are quoted from an introductory article on Paxos and Raft, not from any vendor’s
+      documentation. Quorum Lab tests each one on its own implementations.
+    </p>
     <ClaimRun v-if="store.loaded" class="m-2 shrink-0 self-start" />
     <div class="min-h-0 flex-1 overflow-auto" tabindex="0" role="region" aria-label="Claims">
-      <p v-if="!store.loaded" class="px-4 py-6 text-t2">Reading the claims…</p>
+      <p v-if="!store.loaded" class="px-4 py-6 text-t2">Loading claims…</p>
       <table v-else class="table-plain [&_td]:py-1.5 [&_td]:align-top">
         <thead class="sticky top-0 bg-s0">
           <tr>
-            <th scope="col" class="!pl-4">the document says</th>
+            <th scope="col" class="!pl-4">the article says</th>
             <th scope="col" class="w-64">measured</th>
             <th scope="col" class="w-56">verdict</th>
           </tr>

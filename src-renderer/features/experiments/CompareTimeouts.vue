@@ -17,14 +17,14 @@ const NAMES = ['First range', 'Second range'];
 const problem = computed(() => {
   const { min, max } = TIMEOUT_MS;
   for (const { minMs, maxMs } of ranges) {
-    if (minMs === '' || maxMs === '') return 'Both ends of both ranges, please.';
-    if (minMs < min || maxMs > max) return `From ${min} to ${count(max)} ms.`;
-    if (minMs > maxMs) return `${minMs} to ${maxMs}: the shorter one comes first.`;
+    if (minMs === '' || maxMs === '') return 'Enter a minimum and a maximum for both ranges.';
+    if (minMs < min || maxMs > max) return `Timeouts must be between ${min} and ${count(max)} ms.`;
+    if (minMs > maxMs) return `The minimum (${minMs}) must not exceed the maximum (${maxMs}).`;
   }
   const [one, other] = ranges;
-  return one?.minMs === other?.minMs && one?.maxMs === other?.maxMs ? 'These are the same.' : null;
+  return one?.minMs === other?.minMs && one?.maxMs === other?.maxMs ? 'Enter two different ranges.' : null;
 });
-const obstacle = computed(() => (experiments.running === null ? null : 'One runs already.'));
+const obstacle = computed(() => (experiments.running === null ? null : 'An experiment is already running.'));
 
 function compare(): void {
   if (problem.value === null && obstacle.value === null)
@@ -48,7 +48,7 @@ function compare(): void {
           type="number"
           :min="TIMEOUT_MS.min"
           class="field mono w-20 text-right"
-          :aria-label="`${NAMES[at]}: from, milliseconds`"
+          :aria-label="`${NAMES[at]}: minimum in milliseconds`"
         />
         <span class="text-t2">to</span>
         <input
@@ -56,7 +56,7 @@ function compare(): void {
           type="number"
           :max="TIMEOUT_MS.max"
           class="field mono w-20 text-right"
-          :aria-label="`${NAMES[at]}: to, milliseconds`"
+          :aria-label="`${NAMES[at]}: maximum in milliseconds`"
         />
         <span class="text-t2">ms</span>
       </div>
@@ -65,7 +65,7 @@ function compare(): void {
         type="submit"
         class="button button-primary justify-self-start"
         :disabled="problem !== null || obstacle !== null || experiments.starting"
-        :title="obstacle ?? 'Crashes 200 simulated leaders with each'"
+        :title="obstacle ?? 'Simulates 200 leader crashes with each range'"
       >
         Compare
       </button>

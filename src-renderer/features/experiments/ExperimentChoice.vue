@@ -22,7 +22,7 @@ function onFile(): void {
 onUnmounted(
   defineCommand({
     id: 'experiments.file',
-    title: 'Experiments: take in a file of your own',
+    title: 'Experiments: open a file',
     group: 'View',
     keys: [],
     run: () => field.value?.click(),
@@ -42,20 +42,20 @@ onUnmounted(
       <optgroup v-if="own.length > 0" label="Your own">
         <option v-for="one in own" :key="one.name" :value="one.name">{{ one.title }}</option>
       </optgroup>
-      <optgroup label="With the lab">
+      <optgroup label="Built-in">
         <option v-for="one in shipped" :key="one.name" :value="one.name">{{ one.title }}</option>
       </optgroup>
     </select>
   </label>
   <div class="flex flex-wrap gap-2">
     <CommandButton command="experiments.file" title="Or drop it anywhere on this window">
-      A file of your own…
+      Open a file…
     </CommandButton>
     <button
       v-if="experiments.chosen?.isOwn"
       type="button"
       class="button button-bare"
-      title="Takes it off this list. Your file and its results stay."
+      title="Removes it from this list. Your file and its results are kept."
       @click="experiments.remove(experiments.chosen.name)"
     >
       Remove
@@ -65,7 +65,7 @@ onUnmounted(
       type="file"
       accept=".yaml,.yml"
       class="hidden"
-      aria-label="An experiment file"
+      aria-label="Experiment file"
       tabindex="-1"
       @change="onFile"
     />

@@ -31,7 +31,7 @@ const isWhole = computed(() => summary.value?.state === 'complete' && !running.v
       v-if="!isWhole"
       class="h-1.5 overflow-hidden rounded-full bg-s3"
       role="progressbar"
-      aria-label="Trials done"
+      aria-label="Trials completed"
       :aria-valuenow="Math.round(share * 100)"
       aria-valuemin="0"
       aria-valuemax="100"
@@ -59,7 +59,7 @@ const isWhole = computed(() => summary.value?.state === 'complete' && !running.v
         :disabled="experiments.running !== null"
         @click="experiments.resume(id)"
       >
-        Go on
+        Resume
       </button>
     </div>
   </div>

@@ -11,7 +11,7 @@ const text = computed(() => {
   const sum = (amounts: number[]): number => amounts.reduce((one, other) => one + other, 0);
   const showed = sum(store.points.map(({ trials }) => trials));
   const without = sum(failed.value.map((point) => point.failed));
-  return `${count(without)} of ${counted(showed + without, 'trial')} showed nothing of it.`;
+  return `${count(without)} of ${counted(showed + without, 'trial')} produced no result.`;
 });
 const where = computed(() => {
   const [first] = failed.value;
@@ -22,6 +22,6 @@ const where = computed(() => {
 <template>
   <p v-if="failed[0]" class="border-b border-line px-3.5 py-2" role="status">
     <span class="font-semibold text-fault">{{ text }}</span>
-    <template v-if="failed[0].failure"> The first{{ where }}: {{ failed[0].failure }} </template>
+    <template v-if="failed[0].failure"> First failure{{ where }}: {{ failed[0].failure }} </template>
   </p>
 </template>

@@ -14,8 +14,8 @@ const facts = computed(() => {
   const ms = (value: number | null): string => (value === null ? '–' : `${formatMs(value)} ms`);
   const share = (value: number | null): string => (value === null ? '–' : `${(value * 100).toFixed(1)} %`);
   return [
-    { name: 'timers late', value: `${ms(found.timerLateMsP50)}, p99 ${ms(found.timerLateMsP99)}` },
-    { name: 'syncs took', value: ms(found.syncMsP50) },
+    { name: 'timer lateness', value: `${ms(found.timerLateMsP50)}, p99 ${ms(found.timerLateMsP99)}` },
+    { name: 'fsync time', value: ms(found.syncMsP50) },
     { name: 'CPU busy', value: share(found.busy) },
     { name: 'CPU stolen', value: share(found.stolen) },
   ];
@@ -26,10 +26,10 @@ const facts = computed(() => {
   <InspectorSection v-if="store.focus" title="Noise">
     <template v-if="noise">
       <p v-if="noise.warning" class="mb-1.5 border-l-2 border-leader pl-2.5" role="status">
-        Careful: {{ noise.warning }}.
+        Warning: {{ noise.warning }}.
       </p>
       <FactList :facts="facts" />
     </template>
-    <p v-else class="text-t2">None: virtual time does not know how busy the machine is.</p>
+    <p v-else class="text-t2">None: machine load does not affect virtual time.</p>
   </InspectorSection>
 </template>

@@ -59,7 +59,7 @@ const rows = computed(() =>
     </button>
     <ExperimentProgress v-if="experiments.openId" :id="experiments.openId" />
   </InspectorSection>
-  <InspectorSection title="Points">
+  <InspectorSection title="Configurations">
     <table class="table-plain [&_td]:px-1 [&_th]:px-1">
       <thead>
         <tr>
@@ -125,7 +125,7 @@ const rows = computed(() =>
   <InspectorSection v-if="store.outcome" title="Files">
     <p class="mono wrap-anywhere text-t2">{{ store.outcome.file }}</p>
     <p v-if="store.outcome.published" class="mt-2 text-small text-t2">
-      Dashed: {{ store.outcome.published.title }}. {{ store.outcome.published.source }}.
+      Dashed curves: {{ store.outcome.published.title }}. {{ store.outcome.published.source }}.
     </p>
   </InspectorSection>
 </template>

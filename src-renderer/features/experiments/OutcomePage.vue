@@ -59,8 +59,8 @@ const figures = computed(() => {
       ...(loose === null
         ? {}
         : {
-            name: `median: not to within ${loose * 100} %`,
-            warning: 'It was to be known that well, and the most trials that were allowed did not do.',
+            name: `median: not within ±${loose * 100} %`,
+            warning: 'The trial limit was reached before the median had the requested precision.',
           }),
     },
     ...store.outcome.quantiles
@@ -72,17 +72,17 @@ const figures = computed(() => {
       name: 'split votes',
       value: (share * 100).toFixed(1),
       unit: expected === undefined ? '%' : `%; ${(expected * 100).toFixed(1)} in an ideal election`,
-      about: expected === undefined ? undefined : `So many are ${SPLITS_EXPECTED.assumes}.`,
+      about: expected === undefined ? undefined : `This rate is ${SPLITS_EXPECTED.assumes}.`,
     })),
     ...(point.censored > 0
-      ? [{ name: 'given up', value: count(point.censored), unit: `of ${count(point.trials)}` }]
+      ? [{ name: 'timed out', value: count(point.censored), unit: `of ${count(point.trials)}` }]
       : []),
     late === null
       ? { name: 'noise', value: 'none', unit: 'virtual time' }
       : {
-          name: point.noise?.warning ? 'noise: careful' : 'noise',
+          name: point.noise?.warning ? 'high noise' : 'noise',
           value: formatMs(late),
-          unit: 'ms timers late',
+          unit: 'ms timer lateness',
           warning: point.noise?.warning ?? null,
         },
   ];
@@ -129,7 +129,7 @@ const legend = computed((): LegendEntry[] => {
   const hasPublished = series.value.some(({ published }) => published);
   if (props.form === 'boxes')
     return props.published && boxes.value.some(({ published }) => published !== null)
-      ? [{ name: 'published middle half and median', colour: t2, form: 'dashed' }]
+      ? [{ name: 'published quartiles and median', colour: t2, form: 'dashed' }]
       : [];
   const own = series.value.filter(({ published }) => !published);
   const isFunction = props.form === 'cdf';
@@ -204,7 +204,7 @@ const table = computed<ChartTable>(() => {
             { name: `distance from ${than}`, read: (share: number) => share.toFixed(3) },
             { name: 'p (Kolmogorov–Smirnov)', read: readChance },
           ]),
-      { name: 'given up', read: count },
+      { name: 'timed out', read: count },
       { name: 'timers late' },
     ],
     rows: store.points.map((point) => {
@@ -261,7 +261,7 @@ function chooseBox(at: number, outlier: number | null): void {
       {{ store.error }}
     </p>
     <p v-if="store.outcome && store.points.length === 0" class="px-4 py-3 text-t2">
-      The first trials are under way; their figures will stand here.
+      The first trials are running. Their results will appear here.
     </p>
     <template v-else-if="store.outcome">
       <FailureNote />
@@ -285,7 +285,7 @@ function chooseBox(at: number, outlier: number | null): void {
         <BoxChart
           v-if="form === 'boxes'"
           ref="chart"
-          :label="`${title}: a box for each of ${boxes.length} points. The table has the figures.`"
+          :label="`${title}: box plots for ${boxes.length} configurations. The table view lists the values.`"
           :rows="boxes"
           :unit="store.unit"
           :quantity="title"
@@ -294,7 +294,7 @@ function chooseBox(at: number, outlier: number | null): void {
         <DistributionChart
           v-else
           ref="chart"
-          :label="`${title}: distributions at ${shownPoints.length} points. The table has the figures.`"
+          :label="`${title}: distributions for ${shownPoints.length} configurations. The table view lists the values.`"
           :form="form"
           :series="series"
           :unit="store.unit"

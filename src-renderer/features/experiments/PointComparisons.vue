@@ -45,10 +45,10 @@ const rows = computed(() =>
       <thead>
         <tr>
           <th scope="col">{{ Object.keys(reference.labels).join(' · ') }}</th>
-          <th scope="col" class="text-right">{{ isTime ? 'longer' : 'more' }}</th>
-          <th scope="col" class="text-right" title="By the test of Mann and Whitney">p</th>
+          <th scope="col" class="text-right">{{ isTime ? 'longer' : 'higher' }}</th>
+          <th scope="col" class="text-right" title="p-value of the Mann–Whitney test">p</th>
           <th scope="col" class="text-right">distance</th>
-          <th scope="col" class="text-right" title="By the test of Kolmogorov and Smirnov">p</th>
+          <th scope="col" class="text-right" title="p-value of the Kolmogorov–Smirnov test">p</th>
         </tr>
       </thead>
       <tbody v-for="row in rows" :key="row.point" class="hover:bg-s2">
@@ -65,10 +65,14 @@ const rows = computed(() =>
       </tbody>
     </table>
     <p v-if="rows.length > 0" class="mt-1.5 text-small text-t2">
-      {{ isTime ? 'longer: how likely a trial takes longer' : 'more: how likely a trial has more' }} than one
-      of {{ pointName(reference) }}; 50 % is no difference. distance: the largest between the two curves. p:
-      how often chance alone would show as much; below 0.05 it is hardly chance. In the simulation all points
-      share their luck, so p is an upper bound there.
+      {{
+        isTime
+          ? 'longer: the probability that a trial takes longer'
+          : 'higher: the probability that a trial has a higher value'
+      }}
+      than a trial of {{ pointName(reference) }}; 50 % means no difference. distance: the largest gap between
+      the two curves. p: the probability of a difference this large by chance alone; below 0.05 is
+      significant. In the simulation all configurations use the same seeds, so p is an upper bound.
     </p>
   </InspectorSection>
 </template>

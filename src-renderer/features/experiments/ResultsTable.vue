@@ -10,7 +10,7 @@ const STATE: Record<ResultsSummary['state'], { text: string; tone: string }> = {
   running: { text: 'running', tone: 'text-ok' },
   interrupted: { text: 'interrupted', tone: 'text-leader' },
   complete: { text: 'complete', tone: 'text-t2' },
-  refused: { text: 'refused', tone: 'text-fault' },
+  refused: { text: 'unreadable', tone: 'text-fault' },
 };
 const ENGINE = { simulation: 'simulation', process: 'processes' } as const;
 
@@ -28,8 +28,8 @@ function trials({ id, done, wanted }: ResultsSummary): string {
       <thead class="sticky top-0 bg-s0">
         <tr>
           <th scope="col" class="!pl-4">experiment</th>
-          <th scope="col">on</th>
-          <th scope="col">begun</th>
+          <th scope="col">engine</th>
+          <th scope="col">started</th>
           <th scope="col" class="text-right">trials</th>
           <th scope="col">state</th>
           <th scope="col" class="!pr-4 text-right">size</th>
@@ -57,10 +57,10 @@ function trials({ id, done, wanted }: ResultsSummary): string {
               v-if="row.state === 'interrupted' && experiments.running === null"
               type="button"
               class="chip ml-1"
-              :aria-label="`Go on with ${row.title}`"
+              :aria-label="`Resume ${row.title}`"
               @click="experiments.resume(row.id)"
             >
-              Go on
+              Resume
             </button>
           </td>
           <td class="mono !pr-4 text-right whitespace-nowrap text-t2">{{ bytes(row.bytes) }}</td>

@@ -35,19 +35,19 @@ const engines = computed(() =>
   ].filter(({ value }) => chosen.value?.engines.includes(value) ?? true),
 );
 const ENGINE_WORDS: Record<TrialEngine, string> = {
-  simulation: 'Virtual time: thousands of trials a minute, the same seed comes to the same.',
+  simulation: 'Virtual time: thousands of trials per minute. The same seed gives the same result.',
   process:
-    'Real processes, one cluster after the other: some seconds a trial. Leave the machine alone meanwhile.',
+    'Real processes, one cluster at a time: a few seconds per trial. Keep the machine idle while it runs.',
 };
 const problem = computed(() => {
-  if (trials.value > TRIALS_MAX) return `No more than ${count(TRIALS_MAX)} trials.`;
-  return Number.isInteger(trials.value) && trials.value >= 2 ? null : 'It takes 2 trials at least.';
+  if (trials.value > TRIALS_MAX) return `The limit is ${count(TRIALS_MAX)} trials.`;
+  return Number.isInteger(trials.value) && trials.value >= 2 ? null : 'Enter at least 2 trials.';
 });
 /** The number of points depends on the engine, because some run only in the simulation. */
 const points = computed(() => chosen.value?.points[engine.value] ?? 0);
 const obstacle = computed(() => {
-  if (connection.state === 'lost') return 'The connection to the lab is lost.';
-  return experiments.running === null ? null : 'One runs already.';
+  if (connection.state === 'lost') return 'The connection to the lab was lost.';
+  return experiments.running === null ? null : 'An experiment is already running.';
 });
 
 function run(): void {
@@ -65,10 +65,10 @@ function run(): void {
   >
     <h2 class="heading">Run an experiment</h2>
     <ExperimentChoice />
-    <ChoiceRow v-model="engine" label="On" :choices="engines" />
+    <ChoiceRow v-model="engine" label="Engine" :choices="engines" />
     <p class="text-small text-t2">{{ ENGINE_WORDS[engine] }}</p>
     <label class="flex items-center justify-between gap-2">
-      <span class="text-t2">Trials at each point</span>
+      <span class="text-t2">Trials per configuration</span>
       <input
         v-model.number="trials"
         type="number"
@@ -80,8 +80,8 @@ function run(): void {
       />
     </label>
     <p id="trials-note" class="text-small" :class="problem ? 'text-fault' : 'text-t2'">
-      {{ problem ?? `${counted(points, 'point')}, ${counted(points * trials, 'trial')} in all.` }}
-      <template v-if="!problem && trials < 100">The 99th percentile takes 100.</template>
+      {{ problem ?? `${counted(points, 'configuration')}, ${counted(points * trials, 'trial')} in total.` }}
+      <template v-if="!problem && trials < 100">The 99th percentile needs 100 trials.</template>
     </p>
     <button
       type="submit"

@@ -89,7 +89,7 @@ function sumOf(parts: Readonly<Record<string, number | null>>): string {
         >
           {{ store.opening === row.trial ? 'Opening…' : 'Open' }}
         </button>
-        <span v-else class="text-small text-t3" title="Only outliers keep their traces">no trace</span>
+        <span v-else class="text-small text-t3" title="Only the traces of outliers were kept">no trace</span>
       </li>
     </ul>
   </InspectorSection>

@@ -77,7 +77,7 @@ const table = computed<ChartTable>(() => {
     columns: [
       { name: 'trial', read: count },
       ...[store.measure, ...others].map((part) => ({ name: wordsOf(part), read: readAmount })),
-      { name: 'given up' },
+      { name: 'timed out' },
     ],
     rows: store.selected.map((row) => ({
       cells: [
@@ -107,7 +107,7 @@ const table = computed<ChartTable>(() => {
     >
       <TrialsChart
         ref="dotsChart"
-        :label="`${dots.length} trials at ${name}. The table has them all; “Longer than” selects by their values.`"
+        :label="`${dots.length} trials at ${name}. The table view lists them all; use “Longer than” to select by value.`"
         :dots="dots"
         :colour="colour"
         :unit="store.unit"
@@ -119,7 +119,7 @@ const table = computed<ChartTable>(() => {
     <ChartFrame
       v-if="hasPhases && !asTable"
       class="h-56 border-t border-line @min-[48rem]:h-auto @min-[48rem]:flex-1 @min-[48rem]:border-t-0 @min-[48rem]:border-l"
-      title="Split into phases"
+      title="Breakdown by phase"
       :about="`${split.length === store.selected.length ? '' : 'the slowest '}${split.length} of ${count(store.selected.length)}`"
       :legend="phases"
       :table="table"

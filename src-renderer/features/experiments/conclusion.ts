@@ -20,7 +20,7 @@ export function conclusionOf(points: readonly PointOutcome[], measure: string, u
   const amount = (value: number): string => `${readAmount(value)} ${unit}`.trim();
   const size =
     median === null || referenceMedian === null
-      ? 'Too many trials were given up to compare the medians.'
+      ? 'Too many trials timed out to compare the medians.'
       : `The median is ${amount(referenceMedian)} with ${pointTitle(reference)} and ${amount(median)} with ${pointTitle(compared)}, a difference of ${effectSize(comparison, unit)}.`;
   const trials =
     reference.trials === compared.trials
@@ -50,7 +50,7 @@ function splitsOf(points: readonly PointOutcome[]): string {
   );
   const why =
     slow > quick + SPLITS_MORE
-      ? ' Nodes that time out together share the votes, and it takes another term.'
+      ? ' Nodes that time out together split the vote, so the election needs another term.'
       : '';
-  return `Votes were split in ${parts.join(', in ')}.${why}`;
+  return `Votes were split in ${parts.join(' and in ')}.${why}`;
 }

@@ -26,7 +26,7 @@ export async function everyTrial(
     for (const { point, trials, values, open, total } of points) {
       if (total > trials.length)
         throw new Error(
-          `Only the first ${count(trials.length)} of ${count(total)} trials can be saved here. SQL, in the same menu, reads them all.`,
+          `Only the first ${count(trials.length)} of ${count(total)} trials can be exported here. Use the SQL option in the same menu to query all of them.`,
         );
       const labels = outcome?.points.find((one) => one.point === point)?.labels ?? {};
       const givenUp = new Set(open);

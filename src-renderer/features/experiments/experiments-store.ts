@@ -59,7 +59,9 @@ export const useExperimentsStore = ofTheWindow(
         if (running.value !== null && snapshot.running === null) {
           const ended = snapshot.results.find(({ id }) => id === running.value?.id);
           announcer.announce(
-            ended?.state === 'complete' ? `“${ended.title}” is done.` : 'The experiment was interrupted.',
+            ended?.state === 'complete'
+              ? `“${ended.title}” has finished.`
+              : 'The experiment was interrupted.',
           );
         }
         // Every progress update resends the whole list, which rarely changes, so avoid needless re-rendering.
@@ -90,12 +92,14 @@ export const useExperimentsStore = ofTheWindow(
       fileError.value = null;
       try {
         if (file.size > FILE_BYTES_MAX)
-          throw new Error(`${file.name}: larger than ${FILE_BYTES_MAX / 1024} KiB, so no experiment.`);
+          throw new Error(
+            `${file.name}: an experiment file must not be larger than ${FILE_BYTES_MAX / 1024} KiB.`,
+          );
         const text = await readTextFile(file);
         const { experiment } = await bridge.call('addExperiment', { file: file.name, text });
         experiments.value = [...without(experiment.name), experiment];
         chosenName.value = experiment.name;
-        announcer.announce(`“${experiment.title}” can be run.`);
+        announcer.announce(`“${experiment.title}” is ready to run.`);
       } catch (cause) {
         fileError.value = sentenceOf(cause);
         announcer.announce(fileError.value);
