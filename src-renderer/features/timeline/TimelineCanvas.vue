@@ -156,7 +156,7 @@ useSurface(
   },
 );
 
-const { hover, stretch, dragging } = usePlotPointer(
+const { hover, selectedRange, dragging } = usePlotPointer(
   stage,
   {
     scale: () => scale.value,
@@ -213,7 +213,7 @@ useSurface(
     hovered.value,
     selected.value,
     selection.item,
-    stretch.value,
+    selectedRange.value,
   ],
   (context) => {
     const plan = layout.value;
@@ -231,8 +231,8 @@ useSurface(
       plan.lanes.find(({ node }) => selection.item?.id.startsWith(`${node}/`));
     if (lane) drawEventMark(context, lane, axis.x(atNs, lane.node), palette.value);
     drawCursor(context, plan, axis, { atNs, text: cursorText.value, ticks }, palette.value);
-    if (stretch.value) {
-      const { fromX, toX } = stretch.value;
+    if (selectedRange.value) {
+      const { fromX, toX } = selectedRange.value;
       const length = formatDuration(Math.abs(axis.timeAt(toX) - axis.timeAt(fromX)));
       drawStretch(context, plan, fromX, toX, length, palette.value);
     }

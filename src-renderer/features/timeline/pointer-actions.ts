@@ -44,7 +44,7 @@ export function gesturesOn(scope: TimelineScope, picture: () => TimelinePicture)
       else zoomAround(x, ZOOM_IN);
     },
     drag: (deltaX) => panBy(-deltaX),
-    stretch(fromX, toX) {
+    selectRange(fromX, toX) {
       const { axis } = picture();
       const [left, right] = [axis.timeAt(Math.min(fromX, toX)), axis.timeAt(Math.max(fromX, toX))];
       timeline.show(left, right, 0);

@@ -12,7 +12,7 @@ export interface PlotGestures {
   /** The user dragged the view by `deltaX` pixels. */
   drag(deltaX: number): void;
   /** The user selected a time range by dragging with Shift or in the ruler. */
-  stretch(fromX: number, toX: number): void;
+  selectRange(fromX: number, toX: number): void;
   wheelZoom(x: number, factor: number): void;
   wheelPan(deltaX: number): void;
 }
@@ -34,13 +34,13 @@ export function usePlotPointer(
   gestures: PlotGestures,
 ): {
   hover: ShallowRef<{ x: number; y: number } | null>;
-  stretch: ShallowRef<{ fromX: number; toX: number } | null>;
+  selectedRange: ShallowRef<{ fromX: number; toX: number } | null>;
   dragging: Ref<boolean>;
 } {
   const hover = shallowRef<{ x: number; y: number } | null>(null);
-  const stretch = shallowRef<{ fromX: number; toX: number } | null>(null);
+  const selectedRange = shallowRef<{ fromX: number; toX: number } | null>(null);
   const dragging = ref(false);
-  let held: { id: number; x: number; y: number; lastX: number; mode: 'pan' | 'stretch' } | null = null;
+  let held: { id: number; x: number; y: number; lastX: number; mode: 'pan' | 'select' } | null = null;
 
   function at(event: MouseEvent): { x: number; y: number } {
     const box = element.value?.getBoundingClientRect();
@@ -54,7 +54,7 @@ export function usePlotPointer(
   useEventListener(element, 'pointerdown', (event) => {
     const { x, y } = at(event);
     if (event.button !== 0 || x < 0) return;
-    const mode = event.shiftKey || y < place.rulerPx() ? 'stretch' : 'pan';
+    const mode = event.shiftKey || y < place.rulerPx() ? 'select' : 'pan';
     held = { id: event.pointerId, x, y, lastX: x, mode };
     element.value?.setPointerCapture(event.pointerId);
   });
@@ -68,7 +68,7 @@ export function usePlotPointer(
     if (!dragging.value && Math.hypot(x - held.x, y - held.y) < CLICK_PX) return;
     dragging.value = true;
     hover.value = null;
-    if (held.mode === 'stretch') stretch.value = { fromX: held.x, toX: Math.max(x, 0) };
+    if (held.mode === 'select') selectedRange.value = { fromX: held.x, toX: Math.max(x, 0) };
     else gestures.drag(x - held.lastX);
     held.lastX = x;
   });
@@ -76,13 +76,14 @@ export function usePlotPointer(
   function release(event: PointerEvent, cancelled: boolean): void {
     if (!held || held.id !== event.pointerId) return;
     const { x, y } = held;
-    const chosen = stretch.value;
+    const chosen = selectedRange.value;
     const moved = dragging.value;
     held = null;
-    stretch.value = null;
+    selectedRange.value = null;
     dragging.value = false;
     if (cancelled) return;
-    if (chosen && Math.abs(chosen.toX - chosen.fromX) >= CLICK_PX) gestures.stretch(chosen.fromX, chosen.toX);
+    if (chosen && Math.abs(chosen.toX - chosen.fromX) >= CLICK_PX)
+      gestures.selectRange(chosen.fromX, chosen.toX);
     else if (!moved) gestures.click(x, y);
   }
   useEventListener(element, 'pointerup', (event) => release(event, false));
@@ -114,5 +115,5 @@ export function usePlotPointer(
     },
     { passive: false },
   );
-  return { hover, stretch, dragging };
+  return { hover, selectedRange, dragging };
 }
