@@ -23,7 +23,7 @@ const rows = computed(() => store.claims.map((claim) => ({ claim, figure: leadin
 <template>
   <div class="flex h-full min-h-0 flex-col">
     <p v-if="error" class="border-b border-line px-4 py-2 text-fault" role="alert">{{ error }}</p>
-    <p class="CLASSHERE">
+    <p class="shrink-0 px-4 pt-3 text-t2">
       These claims are quoted from an introductory article on Paxos and Raft, not from any vendor’s
       documentation. Quorum Lab tests each one on its own implementations.
     </p>
