@@ -59,7 +59,7 @@ export function claimReports(experiments: string): ListedClaim[] {
     const listed = { ...claim, comment, needsProcesses: needsProcesses(claimed) };
     for (const folder of folders) {
       const report = readReport(path.join(root, folder), claim.id);
-      // Older reports get the claim's current wording from `listed`.
+      // Stored reports are shown with the claim's current wording, from `listed`.
       if (report === undefined) continue;
       const traceTitles = report.traces.map((trace) => titleOfTrace(claimed, trace));
       return { ...report, ...listed, traceTitles };

@@ -24,7 +24,7 @@ import type { MeasureId } from './meanings.ts';
 export interface Measure {
   readonly id: MeasureId;
   readonly title: string;
-  readonly unit: 'ms' | 'count' | 'bytes' | 'a second';
+  readonly unit: 'ms' | 'count' | 'bytes' | 'per second';
   /** For counts only: the name of the derived rate, which is the fraction of trials with a count above 0. */
   readonly rate?: string;
   /** Returns the reason why a scenario cannot produce this measure, or undefined if it can. */
@@ -67,7 +67,7 @@ const ALL: readonly Measure[] = [
   { id: 'termsWithoutLeader', title: 'Terms without a leader', unit: 'count', ...ELECTIONS },
   { id: 'commitLatency', title: 'Write latency, median', unit: 'ms', missing: needsWrites },
   { id: 'commitLatencyP99', title: 'Write latency, 99th percentile', unit: 'ms', missing: needsWrites },
-  { id: 'throughput', title: 'Write throughput', unit: 'a second', missing: needsWrites },
+  { id: 'throughput', title: 'Write throughput', unit: 'per second', missing: needsWrites },
   { id: 'lostWrites', title: 'Acknowledged writes lost', unit: 'count', missing: needsWrites },
   { id: 'messagesPerCommand', title: 'Messages per command', unit: 'count', missing: needsCommands },
   { id: 'bytesPerCommand', title: 'Bytes per command', unit: 'bytes', missing: needsCommands },

@@ -13,7 +13,7 @@ export type ParameterValue = string | number | boolean;
 export interface MeasureSummary {
   readonly id: string;
   readonly title: string;
-  /** `ms`, `count`, `bytes`, `a second`. */
+  /** One of `ms`, `count`, `bytes` and `per second`. */
   readonly unit: string;
 }
 

@@ -65,7 +65,11 @@ export class ExpectNow {
     if (that !== undefined) {
       const since = sinceNow(this.#live);
       const met = await this.#comes((seen) => this.#conditions.holds(that, since, seen), withinMs ?? SOON_MS);
-      return { text: describeCondition(that), met, measured: met ? 'true' : 'never became true' };
+      return {
+        text: describeCondition(that, (alias) => this.#cast.now(alias)[0]),
+        met,
+        measured: met ? 'true' : 'never became true',
+      };
     }
     throw new Error('This expectation can only be evaluated after the run.');
   }

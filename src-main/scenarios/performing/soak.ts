@@ -7,7 +7,7 @@ const FAULTS_MS_MIN = 5_000;
 export class SoakRounds {
   readonly #steps: readonly ScenarioStep[];
   readonly #endsMs: number;
-  /** The time that the previous round took in addition to its faults. */
+  /** The duration of the previous round, excluding its faults. */
   #restMs = 0;
   #begun: { readonly atMs: number; readonly faultsMs: number } | undefined;
 

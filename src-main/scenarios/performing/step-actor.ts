@@ -8,7 +8,7 @@ import type { Command, RecordedCommand, WantedChange } from '../../trace/model/c
 import type { FaultId } from '../../trace/model/events.ts';
 import type { Refused } from '../../trace/model/refused.ts';
 import type { Awaited } from '../language/condition.ts';
-import { describeWait } from '../language/describe-condition.ts';
+import { describeCondition, describeWait } from '../language/describe-condition.ts';
 import type { Expectation } from '../language/expectation.ts';
 import type { NemesisPlan } from '../language/nemesis.ts';
 import { callIn, changesMembership, faultIn, type ScenarioStep, type WaitFor } from '../language/step.ts';
@@ -104,7 +104,9 @@ export class StepActor {
     const since = { ...sinceNow(this.#live), position };
     const { signal } = this.#play;
     const { nowNs } = this.#cluster;
-    const wait = this.#cluster.recordOperator({ kind: 'wait', until: condition.sentence }, 'scenario');
+    const lookup = (alias: string): NodeId | undefined => this.#cast.now(alias)[0];
+    const until = describeCondition(condition, lookup);
+    const wait = this.#cluster.recordOperator({ kind: 'wait', until }, 'scenario');
     const come = await this.#live.until(
       (seen) =>
         seen.atNs >= nowNs && this.conditions.holds(condition, sinceWait(since, wait, seen), seen)
@@ -114,7 +116,7 @@ export class StepActor {
       signal,
     );
     if (come === undefined && signal?.aborted !== true)
-      throw new NotDone(`Timed out after ${msMax / 1000} s waiting ${describeWait(condition)}.`);
+      throw new NotDone(`Timed out after ${msMax / 1000} s waiting ${describeWait(condition, lookup)}.`);
   }
 
   /** Executes a step. Rejects with `Refused` or `NotDone` and a user-facing message. */

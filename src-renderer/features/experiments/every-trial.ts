@@ -44,7 +44,10 @@ export async function everyTrial(
       }
     }
   }
-  const names = measures.map(({ id, unit }) => (unit === 'count' ? id : `${id} ${unit}`));
+  // Other tools read these CSV headers, so they keep their released spelling.
+  const names = measures.map(({ id, unit }) =>
+    unit === 'count' ? id : `${id} ${unit.replace('per second', 'a second')}`,
+  );
   return {
     columns: [...parameters, 'trial', 'given up', ...names].map((name) => ({ name })),
     rows: [...rows.values()],
