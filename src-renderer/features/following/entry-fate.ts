@@ -120,7 +120,7 @@ export function operationFate(
   if (outcome === 'ok')
     return {
       tone: 'fault',
-      sentence: `The client was told that it succeeded, but it is not ${committed}.`,
+      sentence: `The client got a success reply, but the write is not ${committed}.`,
     };
   const isOpen = entries.length > 0 && fates.some(({ tone }) => tone === 'plain');
   if (isOpen)
@@ -131,7 +131,7 @@ export function operationFate(
 /** Describes a committed write for each outcome that its client can see. */
 const KNOWN = {
   ok: { tone: 'ok', sentence: 'It took effect, and the client got the reply.' },
-  fail: { tone: 'plain', sentence: 'It was decided but changed nothing, and the client was told why.' },
+  fail: { tone: 'plain', sentence: 'It was decided but changed nothing, and the client knows why.' },
   unknown: { tone: 'fault', sentence: 'It took effect, but the client never got a reply.' },
   open: { tone: 'ok', sentence: 'It took effect, and the client is still waiting for the reply.' },
 } as const satisfies Record<string, { tone: MomentTone; sentence: string }>;

@@ -89,7 +89,7 @@ const facts = computed(() => {
     { name: words.term, value: electionTerm(row, words) },
     {
       name: 'previous leader',
-      value: row.previousLeader ? (row.previousLeader ?? '') : coverage.roles === 'full' ? 'none' : 'unknown',
+      value: row.previousLeader ?? (coverage.roles === 'full' ? 'none' : 'unknown'),
     },
     { name: words.candidates, value: row.candidates.join(', ') },
     { name: `${words.votes} from`, value: votersText(row, coverage) },
