@@ -1,4 +1,4 @@
-/** Decides whether an open SQLite file holds a trace, and nothing else. */
+/** Checks that an open SQLite file has exactly the schema of a trace. */
 import { schemaOf } from '../migrate/migrate.ts';
 import { APPLICATION_ID, SCHEMA_VERSION } from '../schema.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
@@ -7,13 +7,20 @@ import { TraceRefused } from './trace-refused.ts';
 
 const RUN_ID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 
-/** What `ANALYZE` tells the query planner; the second only where SQLite was built so, as in many tools. */
+/**
+ * The statistics tables that `ANALYZE` creates. The second appears only with some SQLite builds, which many
+ * tools use.
+ */
 const STATISTICS: ReadonlyMap<string, string> = new Map([
   ['sqlite_stat1', 'CREATE TABLE sqlite_stat1(tbl,idx,stat)'],
   ['sqlite_stat4', 'CREATE TABLE sqlite_stat4(tbl,idx,neq,nlt,ndlt,sample)'],
 ]);
 
-/** @throws TraceRefused when the open file is no trace of a version that this lab reads, or its tables are not a trace's */
+/**
+ * Checks a trace's version, schema and run id.
+ *
+ * @throws TraceRefused if the file is not a trace of a supported version.
+ */
 export function checkTables(database: SqliteDatabase, file: string): void {
   if (database.pragma('application_id', { simple: true }) !== APPLICATION_ID) {
     throw new TraceRefused(`${file} is not a trace: it is an SQLite file of something else. ${CHOOSE}.`);
@@ -29,12 +36,15 @@ export function checkTables(database: SqliteDatabase, file: string): void {
     throw damaged(file, 'its tables are not those of a trace');
   const runs = database.prepare('SELECT count(*) FROM (SELECT 1 FROM run LIMIT 2)').pluck().get();
   if (runs !== 1) throw damaged(file, 'it says nothing about its run');
-  // The id names folders and stands in links.
+  // The run id is used in folder names and links, so it must be validated.
   const runId: unknown = database.prepare('SELECT substr(run_id, 1, 40) FROM run').pluck().get();
   if (typeof runId !== 'string' || !RUN_ID.test(runId)) throw damaged(file, 'the id of its run is none');
 }
 
-/** Tables and indexes must be exactly ours, character by character: no views, triggers, further tables, indexes or columns. */
+/**
+ * True if the schema matches `expected` character for character, with no extra views, triggers, tables,
+ * indexes or columns.
+ */
 function hasObjectsOf(expected: ReadonlyMap<string, string>, database: SqliteDatabase): boolean {
   const missing = new Set(expected.keys());
   const rows = database
@@ -42,7 +52,7 @@ function hasObjectsOf(expected: ReadonlyMap<string, string>, database: SqliteDat
     .all(3 * expected.size) as { type: string; name: string; owner: string; sql: string | null }[];
   for (const { type, name, owner, sql } of rows) {
     if (type === 'table' && sql !== null && sql === STATISTICS.get(name)) continue;
-    // Indexes that SQLite makes by itself for keys; they have no statement.
+    // SQLite creates these indexes automatically for keys, so they have no statement.
     if (type === 'index' && sql === null && name === `sqlite_autoindex_${owner}_1` && expected.has(owner))
       continue;
     if (sql === null || expected.get(name) !== sql || type !== typeOf(sql)) return false;

@@ -1,2 +1,2 @@
-/** The file is no trace that can be shown. The message is one sentence or two that name the file and the remedy. */
+/** Thrown when a file cannot be opened as a trace. The message names the file and says what to do. */
 export class TraceRefused extends Error {}

@@ -1,4 +1,4 @@
-/** Reads a whole trace and says whether it is sound: its pages, and the form of what stands in its tables. */
+/** Verifies a whole trace: its SQLite pages and the shape of its rows. */
 import { reasonOf } from '../../runtime/reason.ts';
 import type { VerifiedPart } from '../trace-messages.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
@@ -6,11 +6,14 @@ import { TraceConnection } from './connection.ts';
 import { isTooLong, oversized, tablesOf } from './foreign.ts';
 
 const PROBLEMS_MAX = 8;
-/** Nearly all rows are theirs; the other tables are soon done. */
+/** Each large table's share of the progress bar. The other tables take almost no time. */
 const SHARES: Readonly<Record<string, number>> = { event: 0.8, message: 0.15, entry: 0.05 };
 const CHUNK_ROWS = 50_000;
 
-/** Columns that hold JSON, and those that are an event's place in the order: what damages there is not seen by page checks. */
+/**
+ * SQL conditions that match malformed rows: invalid JSON or invalid ordering columns. Page checks do not
+ * detect these.
+ */
 const FORMS: Readonly<Record<string, string>> = {
   event: `typeof(source) <> 'text' OR ${isNoCount('incarnation')} OR ${isNoCount('seq')} OR ${isNoCount('at_ns')}
     OR ${isNoCount('step')} OR (term IS NOT NULL AND ${isNoCount('term')}) OR typeof(kind) <> 'text' OR NOT json_valid(body)`,
@@ -23,17 +26,25 @@ const FORMS: Readonly<Record<string, string>> = {
   election: 'NOT json_valid(candidates) OR NOT json_valid(voters)',
 };
 
-/** Texts and blobs are greater than any number; a column of integers holds a fraction only where somebody put it, and that does no harm. */
+/**
+ * Returns an SQL condition that matches values outside the range of a count. Text and blobs compare greater
+ * than any number. Fractions pass, but are harmless.
+ */
 function isNoCount(column: string): string {
   return `(${column} BETWEEN 0 AND ${Number.MAX_SAFE_INTEGER}) IS NOT TRUE`;
 }
 
-/** Columns that are numbers where the form holds: how long these would be as texts costs more to ask than all the rest. */
+/**
+ * Numeric columns that skip the length check, which would cost more for them than all other checks together.
+ */
 const NUMBERS: Readonly<Record<string, readonly string[]>> = {
   event: ['key', 'incarnation', 'seq', 'at_ns', 'step', 'term'],
 };
 
-/** What is wrong, a part of a sentence each, the gravest first; an empty list: it is sound. `tell` hears which share of the forms is done. */
+/**
+ * Returns the problems found, as sentence fragments with the most serious first. The list is empty if the
+ * trace is valid. `tell` receives the progress of the row check, from 0 to 1.
+ */
 export function verifyTrace(file: string, part: VerifiedPart, tell: (done: number) => void): string[] {
   let connection: TraceConnection | undefined;
   try {
@@ -50,7 +61,7 @@ export function verifyTrace(file: string, part: VerifiedPart, tell: (done: numbe
 function damagedPages(database: SqliteDatabase): string[] {
   try {
     const rows = database.prepare(`PRAGMA quick_check(${PROBLEMS_MAX})`).pluck().all() as string[];
-    // A line in stars says which database they are of.
+    // Skip the `***` header lines, which only name the database.
     return rows.flatMap((row) => row.split('\n')).filter((line) => line !== 'ok' && !line.startsWith('***'));
   } catch (error) {
     return [reasonOf(error)];
@@ -95,7 +106,7 @@ function badForms(database: SqliteDatabase, tell: (done: number) => void): strin
   }
 }
 
-/** One pass over the rows: of a sound table nothing more is asked. */
+/** True if any row is malformed or too large. A valid table needs only this one scan. */
 function isSuspicious(
   database: SqliteDatabase,
   { name, columns }: { name: string; columns: string[] },
@@ -117,7 +128,7 @@ function* chunksOf(database: SqliteDatabase, table: string): Generator<[number, 
     if (row.first === null || row.last === null) return;
     ({ first, last } = row as { first: number; last: number });
   } catch {
-    return; // its pages are damaged, and that is said already
+    return; // The table's pages are corrupt, which the page check reports.
   }
   const chunks = Math.min(1_000, Math.max(1, Math.ceil((last - first + 1) / CHUNK_ROWS)));
   const width = Math.ceil((last - first + 1) / chunks);

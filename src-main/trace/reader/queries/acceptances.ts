@@ -1,24 +1,27 @@
-/** Values that acceptors of Paxos have held in their slots, ballot by ballot, also those that they hold no more. */
+/**
+ * Reads the values that Paxos acceptors have held in their slots, by ballot, including values that were later
+ * replaced.
+ */
 import type { LogIndex, NodeId, Term } from '../../../consensus/replica.ts';
 import type { SlotSpan } from '../../model/ballot-answers.ts';
 import type { EventHead, Nanoseconds } from '../../model/events.ts';
 import type { TraceConnection } from '../connection.ts';
 import { writeAfter } from './durable.ts';
 
-/** A value is looked for in runs of so many: a message carries 256 unless an option says otherwise. */
+/** The longest range of slots that a lookup allows for. By default, a message carries at most 256. */
 const SLOTS_AT_ONCE_MAX = 10_000;
 
-/** Values that one node held in a run of slots from one ballot. */
+/** The values that one node accepted for a range of slots in one ballot. */
 export interface HeldValues extends Readonly<SlotSpan> {
   readonly node: NodeId;
-  /** The ballot in which they were first proposed. */
+  /** The ballot in which the values were first proposed. */
   readonly term: Term;
   readonly ballot: Term;
   readonly fromNs: Nanoseconds;
   readonly toNs: Nanoseconds | null;
 }
 
-/** All that the node has held in these slots up to a moment. */
+/** Returns all values that a node has held in these slots up to `atNs`. */
 export function heldUpTo(
   trace: TraceConnection,
   node: NodeId,
@@ -35,7 +38,10 @@ export function heldUpTo(
 
 export type Acceptance = Pick<EventHead, 'source' | 'incarnation' | 'seq' | 'atNs'>;
 
-/** Undefined where the node was taught the value or found it on its disk, which is no acceptance. */
+/**
+ * Finds the event in which a node accepted a value. Returns undefined if it learned the value from a peer or
+ * loaded it from disk.
+ */
 export function acceptanceOf(
   trace: TraceConnection,
   { node, fromNs }: HeldValues,
@@ -50,8 +56,9 @@ export function acceptanceOf(
 }
 
 /**
- * Whether the node's disk has held the value by then. A value that it did not accept was on the disk when it started, or had been chosen when it was
- * taught; an acceptance that a trace has forgotten is long written.
+ * True if the value was on the node's disk by `atNs`. A value without an `accept` event counts as durable: it
+ * was loaded from disk, was already chosen when the node learned it, or was accepted in a discarded time
+ * range.
  */
 export function wasOnDisk(
   trace: TraceConnection,
@@ -63,7 +70,8 @@ export function wasOnDisk(
   if (accepted === undefined) return true;
   const writtenNs = writeAfter(trace, accepted, slot)?.atNs;
   if (writtenNs !== undefined && writtenNs <= atNs) return true;
-  // A process may die after the write and before it says so; the next one finds the value.
+  // A process can die after the write but before recording it. The next incarnation then finds the value on
+  // disk.
   const found = trace.statement(
     `SELECT 1 FROM event INDEXED BY event_by_kind
     WHERE kind = 'node-started' AND at_ns >= ? AND at_ns <= ? AND source = ? LIMIT 1`,

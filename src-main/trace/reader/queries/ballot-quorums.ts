@@ -1,4 +1,4 @@
-/** Who votes in a run of Paxos, and how many of them a ballot needs in each of its phases. */
+/** Determines the voters of a Paxos run and the quorum size for each phase of a ballot. */
 import type { Quorums } from '../../../consensus/paxos/options.ts';
 import { quorumsAmong } from '../../../consensus/paxos/options.ts';
 import type { NodeId } from '../../../consensus/replica.ts';
@@ -10,7 +10,7 @@ export interface BallotQuorums extends Quorums {
   readonly voters: readonly NodeId[];
 }
 
-/** @param nodes at any moment: who takes part in Paxos is fixed */
+/** Returns the voters and quorum sizes. The state can be from any time, because Paxos membership is fixed. */
 export function ballotQuorums(trace: TraceConnection, { nodes }: Pick<ClusterState, 'nodes'>): BallotQuorums {
   const told = nodes.find(({ configuration }) => configuration !== null)?.configuration?.configuration.voters;
   const voters = told ?? nodes.map(({ id }) => id);

@@ -1,4 +1,4 @@
-/** A ballot of Paxos as it fills: who promised, and who accepted a value that it proposes. */
+/** Computes the progress of a Paxos ballot: which acceptors promised, and which accepted its value. */
 import { proposerOf } from '../../../consensus/paxos/ballots.ts';
 import type { LogIndex, NodeId, Term } from '../../../consensus/replica.ts';
 import type { AnswerStage, BallotAnswers, TakenUp } from '../../model/ballot-answers.ts';
@@ -19,10 +19,10 @@ import { phaseOf } from './phases.ts';
 import { stateAt } from './state-at.ts';
 import { takenUp } from './taken-up.ts';
 
-/** An acceptor answers what is sent to it again: so many answers are looked at. */
+/** The maximum number of replies to examine. An acceptor replies again to every retransmission. */
 const ANSWERS_MAX = 2_000;
 
-/** Null where nobody began such a ballot. */
+/** Implements the `ballot` query. Returns null if no node started the ballot. */
 export function ballot(
   trace: TraceConnection,
   { ballot: number, atNs, slot: wanted }: QueryParams<'ballot'>,
@@ -31,7 +31,8 @@ export function ballot(
   if (proposer !== null && nobodyLeads(trace.protocol)) return ownBallot(trace, proposer, number, atNs);
   const begunNs = proposer === null ? undefined : begunAt(trace, number, proposer);
   if (proposer === null || begunNs === undefined) return null;
-  // The proposer's log tells what it proposed until it leaves the ballot, and may take in something else in that very moment.
+  // The proposer's log shows its proposals only until it leaves the ballot. It may accept other values at
+  // that same timestamp.
   const untilNs = Math.min(atNs, leftAt(trace, proposer, begunNs) - 1);
   const state = stateAt(trace, untilNs);
   const { voters, prepare, accept } = ballotQuorums(trace, state);
@@ -58,7 +59,7 @@ function takenUpBy(trace: TraceConnection, number: Term, atNs: Nanoseconds): Tak
   return elected === undefined ? null : takenUp(trace, elected);
 }
 
-/** When its proposer promised it to itself, which comes before all else. */
+/** Returns when the proposer promised the ballot to itself, which is the ballot's first event. */
 function begunAt(trace: TraceConnection, number: Term, proposer: NodeId): Nanoseconds | undefined {
   return trace
     .statement(
@@ -69,7 +70,7 @@ function begunAt(trace: TraceConnection, number: Term, proposer: NodeId): Nanose
     .get(number, proposer) as Nanoseconds | undefined;
 }
 
-/** When the proposer was outbid or ended; Infinity while it goes on with this ballot. */
+/** Returns when the proposer was preempted or exited, or Infinity if it is still in this ballot. */
 function leftAt(trace: TraceConnection, proposer: NodeId, begunNs: Nanoseconds): Nanoseconds {
   const left = trace
     .statement(
@@ -103,7 +104,7 @@ function promisesOf(trace: TraceConnection, number: Term, atNs: Nanoseconds): Ma
   for (const { kind, node, granted } of said) {
     if (stages.get(node) === 'counted') continue;
     const stage = kind === 'vote' ? 'given' : granted === 1 ? 'counted' : 'refused';
-    // Counted answers stand in the order in which they were counted.
+    // Reinsert the key, so that counted replies stay in the order in which they were counted.
     stages.delete(node);
     stages.set(node, stage);
   }
@@ -127,11 +128,14 @@ interface Proposal {
   readonly number: Term;
   readonly proposer: NodeId;
   readonly slot: LogIndex;
-  /** When its proposer left the ballot, or the moment that is asked about. */
+  /** When the proposer left the ballot, or the query time if that is earlier. */
   readonly untilNs: Nanoseconds;
 }
 
-/** Answers that are under way when the proposer leaves are given all the same, and never counted. */
+/**
+ * Returns the state of each acceptor's reply. Replies still in flight when the proposer leaves the ballot are
+ * `given` but never `counted`.
+ */
 function acceptancesOf(
   trace: TraceConnection,
   { nodes }: ClusterState,
@@ -145,13 +149,13 @@ function acceptancesOf(
   for (const { id } of nodes) {
     if (!stages.has(id) && acceptedBy(trace, id, atNs, proposal) !== undefined) stages.set(id, 'given');
   }
-  // The proposer counts itself once it is on its disk.
+  // The proposer counts its own acceptance once it is on disk.
   const writtenNs = own && writeAfter(trace, own, slot)?.atNs;
   if (writtenNs !== undefined && writtenNs <= untilNs) stages.set(proposer, 'counted');
   return stages;
 }
 
-/** Undefined where it did not accept the slot in this ballot; that it was taught its value is no acceptance. */
+/** Finds a node's acceptance of the slot in this ballot. Learning the value from a peer does not count. */
 function acceptedBy(
   trace: TraceConnection,
   node: NodeId,
@@ -164,7 +168,7 @@ function acceptedBy(
   return first && acceptanceOf(trace, first, slot);
 }
 
-/** Nodes whose acceptances have come in at the proposer, in their order. */
+/** Returns the nodes whose Accepted replies reached the proposer, in order of arrival. */
 function heardOf(
   trace: TraceConnection,
   proposedNs: Nanoseconds,

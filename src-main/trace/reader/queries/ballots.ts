@@ -1,4 +1,4 @@
-/** Ballots where nobody leads: one by one where they are few, else how many ended how. */
+/** Queries the ballots of basic Paxos: individually if there are few, and otherwise as counts by outcome. */
 import { describeCommand } from '../../../consensus/kv/command.ts';
 import { proposerOf } from '../../../consensus/paxos/ballots.ts';
 import type { LogIndex, NodeId, Term } from '../../../consensus/replica.ts';
@@ -17,9 +17,9 @@ import { bucketOf, isFew, isForgotten, slotsFor } from './slots.ts';
 import type { Buckets } from './slots.ts';
 import { endNs, stateAt } from './state-at.ts';
 
-/** Of one ballot: begun, proposed, ended. */
+/** The number of events per ballot: begun, proposed and ended. */
 const EVENTS_A_BALLOT = 3;
-/** What ends a ballot that goes on behind the window is looked for among so many events. */
+/** How many events after the time range are searched for the end of a ballot that is still open. */
 const BEHIND_MAX = 5_000;
 
 const MARKS = BALLOT_MARKS.map((kind) => `'${kind}'`).join(', ');
@@ -41,7 +41,7 @@ export function ballots(trace: TraceConnection, params: QueryParams<'ballots'>):
   return { ballots: rows, crowds: [], total: isMany ? countIn(trace, params) : rows.length };
 }
 
-/** Over the whole run, whatever it holds. */
+/** Counts each node's ballots over the whole run, using the precomputed marks. */
 export function ballotCounts(trace: TraceConnection): BallotCount[] {
   const widestNs = Math.max(...COARSE_SLOTS_NS);
   const rows = trace
@@ -53,7 +53,7 @@ export function ballotCounts(trace: TraceConnection): BallotCount[] {
   return rows.sort((a, b) => byNumber(a.node, b.node));
 }
 
-/** The ballot of this number, which one node begins once; undefined where it did not before `atNs`. */
+/** Reconstructs one ballot from its events, starting at `begunNs`. Returns undefined if it is not found. */
 export function ballotOf(
   trace: TraceConnection,
   proposer: NodeId,
@@ -74,7 +74,7 @@ function ballotsIn(trace: TraceConnection, { fromNs, toNs }: Window, limit: numb
   let hasRoom = true;
   for (const event of eventsBetween(trace, fromNs, toNs)) {
     hasRoom = fold.rows.length < limit;
-    // Those that have begun are still seen to their end.
+    // After the limit is reached, still follow the open ballots to their end.
     if (!hasRoom && fold.open.length === 0) break;
     if (hasRoom || event.kind !== 'ballot' || event.stage !== 'begun') fold.feed(event);
   }
@@ -91,7 +91,7 @@ function ballotsIn(trace: TraceConnection, { fromNs, toNs }: Window, limit: numb
 
 type Window = Pick<Buckets, 'fromNs' | 'toNs'>;
 
-/** All of the ballots that went on, or whose proposer still waited, when the window begins. */
+/** Returns the earlier events of ballots that are in progress or backing off at `fromNs`. */
 function before(trace: TraceConnection, fromNs: Nanoseconds): TraceEvent[] {
   if (fromNs <= 0) return [];
   return stateAt(trace, fromNs - 1).nodes.flatMap(({ id, ownBallot }) => {
@@ -102,7 +102,7 @@ function before(trace: TraceConnection, fromNs: Nanoseconds): TraceEvent[] {
   });
 }
 
-/** In their order; the ends of processes, which are few, come before what else happened at their moment. */
+/** Yields ballot and process events in order. At equal timestamps, process events come first. */
 function* eventsBetween(
   trace: TraceConnection,
   fromNs: Nanoseconds,
@@ -134,7 +134,10 @@ function rowsOf(
     .iterate(fromNs, toNs, ...(node === undefined ? [] : [node, node])) as Iterable<EventRow>;
 }
 
-/** Its proposer accepts what it proposes in the same turn; the text stands where the value was first proposed. */
+/**
+ * Looks up a proposed value. The proposer accepts its own proposal in the same turn, and the command is
+ * stored with the original proposal.
+ */
 function valueOf(
   trace: TraceConnection,
   { source, incarnation, seq, slot }: Proposal,
@@ -162,7 +165,7 @@ function commandOf(trace: TraceConnection, slot: LogIndex, term: Term): string |
   return command === undefined ? null : describeCommand(command);
 }
 
-/** By the counts of the recorder, unless the window is too narrow for them. */
+/** Counts ballots using the recorder's time slots, or the events if the range is too narrow for those. */
 function countIn(trace: TraceConnection, { fromNs, toNs }: Window): number {
   const cut = { fromNs, toNs, buckets: 1 };
   const slots = slotsFor(cut, COARSE_SLOTS_NS);
@@ -196,7 +199,7 @@ function crowdsBySlots(
   );
 }
 
-/** Where buckets are narrower than what the recorder counted. */
+/** Counts ballots from events, for buckets that are narrower than the recorder's time slots. */
 function crowdsExactly(trace: TraceConnection, cut: Buckets): BallotCrowd[] {
   const { fromNs, toNs, buckets } = cut;
   const rows = trace

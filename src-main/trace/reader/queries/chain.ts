@@ -9,7 +9,10 @@ import { messageById } from './messages.ts';
 
 const LENGTH_MAX = 1_000;
 
-/** At most `limit` causes (the nearest) and `limit` effects (the earliest found, breadth first). */
+/**
+ * Implements the `chain` query. Returns the nearest `limit` causes and the first `limit` effects, found
+ * breadth first.
+ */
 export function chain(trace: TraceConnection, params: QueryParams<'chain'>): QueryAnswer<'chain'> {
   const limit = Math.min(params.limit, LENGTH_MAX);
   const causes = causesOf(trace, params.id, limit);
@@ -26,7 +29,9 @@ function messagesOf(trace: TraceConnection, events: readonly EventDetail[]): Mes
   return [...ids].map((id) => messageById(trace, id)).filter((row) => row !== null);
 }
 
-/** A trace from somebody else may hold a circle of causes; no event is followed twice. */
+/**
+ * Follows an event's causes backwards. An untrusted trace may contain a cycle, so no event is visited twice.
+ */
 function causesOf(trace: TraceConnection, id: EventId, limit: number): EventDetail[] {
   const causes: EventDetail[] = [];
   const seen = new Set<EventId>();

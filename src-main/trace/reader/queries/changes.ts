@@ -1,4 +1,4 @@
-/** Every event that changes the state, as it was recorded, stretch by stretch: for who goes through a run in its order. */
+/** Pages through the state-changing events of a run, in order. */
 import { EVENT_KINDS, eventId } from '../../model/events.ts';
 import type { QueryAnswer, QueryParams } from '../../model/queries.ts';
 import { isChange } from '../../model/reducer.ts';

@@ -1,25 +1,32 @@
-/** Thousands of short rows, read column by column: SQLite finds them far sooner than it hands them over one by one. */
+/**
+ * Reads thousands of small rows column by column. SQLite finds rows much faster than it can return them one
+ * at a time.
+ */
 import type { TraceConnection } from '../connection.ts';
 
-/** A column of numbers and texts, as one JSON array. */
+/** Returns an SQL expression that aggregates a column of numbers or strings into one JSON array. */
 export function valuesOf(expression: string): string {
   return `json_group_array(${expression})`;
 }
 
-/** A column that holds JSON already. */
+/** Returns an SQL expression that aggregates a column of JSON values into one JSON array. */
 export function jsonOf(column: string): string {
   return `'[' || coalesce(group_concat(${column}, ','), '') || ']'`;
 }
 
-/** A column of flat objects that have numbers for names and values, each as a list of both in turn: it is read far sooner. */
+/**
+ * Like {@link jsonOf}, but turns flat objects with numeric keys and values into `[key, value, …]` arrays,
+ * which parse much faster.
+ */
 export function pairsOf(column: string): string {
   return `replace(replace(replace(replace(${jsonOf(column)}, '{', '['), '}', ']'), '"', ''), ':', ',')`;
 }
 
 /**
- * The columns of all rows that a selection finds, in the order in which it does.
- * @param columns each by {@link valuesOf} or {@link jsonOf}
- * @param selection from `FROM` on
+ * Runs a query and returns one array per column, in row order.
+ *
+ * @param columns Expressions built with {@link valuesOf} or {@link jsonOf}.
+ * @param selection The rest of the query, starting with `FROM`.
  */
 export function readColumns(
   trace: TraceConnection,

@@ -1,17 +1,18 @@
-/** The commands of a run: its cost is divided by them. */
+/** Counts the commands in a run, which are the denominator of its cost metrics. */
 import type { Nanoseconds } from '../../model/events.ts';
 import type { TraceConnection } from '../connection.ts';
 
-/** Among so many neighbours in time, somebody came to the highest index. */
+/** How many consecutive commit events are read. One of them is assumed to have the highest index. */
 const COMMITS_READ = 1_000;
 
-/** Counts the commands that were done from a moment on, and before another. */
+/** Counts the commands that completed in [fromNs, toNs). */
 export type CommandsDone = (fromNs: Nanoseconds, toNs: Nanoseconds) => number;
 
 /**
- * Commands are what clients asked for and the log carried; where a trace has no clients, the entries that were committed.
+ * Counts the acknowledged client operations that went through the log or, in a trace without clients, the
+ * committed entries.
  *
- * @param noOps entries that nobody asked for: each costs as much as a command
+ * @param noOps The number of no-op entries, each of which costs as much as a command.
  */
 export function commandsIn(
   trace: TraceConnection,
@@ -27,7 +28,8 @@ export function commandsIn(
 }
 
 function acknowledged(trace: TraceConnection): CommandsDone {
-  // No text of a user holds these names with bare quotes, and a long run has too many calls to read each as JSON.
+  // A long run has too many operations to parse as JSON. Substring search is safe, because quotes in user
+  // text are escaped.
   const counted = trace
     .statement(
       `SELECT count(*) FROM event INDEXED BY event_by_kind WHERE kind = 'complete' AND at_ns >= ? AND at_ns < ?
@@ -44,8 +46,8 @@ function entriesOf(trace: TraceConnection): CommandsDone {
 }
 
 /**
- * A fork begins with entries that were committed in another run, and so may a trace that was made of a recording from elsewhere. A node that lagged
- * there commits them here, but they cost this run nothing.
+ * Returns the highest index that was committed before this run, as in a fork or an imported trace. A lagging
+ * node commits those entries again, but they add no cost to this run.
  */
 function inherited(trace: TraceConnection): number {
   const applied = trace

@@ -6,16 +6,24 @@ import { jsonOf, readColumns, valuesOf } from './columns.ts';
 import { bucketOf, isFew, isForgotten, slotsFor } from './slots.ts';
 import type { Buckets, SlotRange } from './slots.ts';
 
-/** So many events of a kind are looked at one by one; of more the slots tell, which takes a quarter of the time. */
+/**
+ * The maximum number of events of one kind to read individually. Beyond that, the time slots are used, which
+ * is four times faster.
+ */
 const EVENTS_MAX = 400;
 const KINDS = ['commit', 'append'] as const;
 const [FINEST_NS = 0] = DENSITY_SLOTS_NS;
-/** Where there are many commits, the finest slots tell also where a bucket is half as wide: what one came to stands in both. */
+/**
+ * With many commits, the finest time slots are also used for buckets half as wide. Both buckets then get the
+ * slot's value.
+ */
 const BUCKETS_A_SLOT_MAX = 2;
 
 const WHERE = 'FROM event INDEXED BY event_by_kind WHERE kind = ? AND at_ns >= ? AND at_ns < ?';
 
-/** How the logs came on in a window: the commit index that each node came to in each bucket, and where it appended. */
+/**
+ * Implements the `commits` query: each node's commit index per bucket, and the buckets in which it appended.
+ */
 export function commits(trace: TraceConnection, params: QueryParams<'commits'>): QueryAnswer<'commits'> {
   const { fromNs, toNs } = params;
   const course = new LogCourse(params.buckets);
@@ -30,7 +38,7 @@ export function commits(trace: TraceConnection, params: QueryParams<'commits'>):
   return course.answer();
 }
 
-/** Undefined where the buckets are much narrower than any slot. */
+/** Returns the finest time slots, or undefined if the buckets are much narrower than those. */
 function slotsOverBuckets({ fromNs, toNs, buckets }: Buckets): SlotRange | undefined {
   if (FINEST_NS * buckets > (toNs - fromNs) * BUCKETS_A_SLOT_MAX) return undefined;
   return { slotNs: FINEST_NS, first: Math.floor(fromNs / FINEST_NS), end: Math.ceil(toNs / FINEST_NS) };
@@ -75,7 +83,7 @@ function inOrder<V>(byNode: Map<string, V>): [string, V][] {
   return [...byNode].sort(([one], [other]) => byNumber(one, other));
 }
 
-/** Where each stretch of ones begins, and how long it is. */
+/** Returns the start and length of each run of ones, as a flat list. */
 function stretchesOf(flags: Uint8Array): number[] {
   const stretches: number[] = [];
   for (let at = flags.indexOf(1); at >= 0;) {

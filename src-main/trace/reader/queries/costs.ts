@@ -1,4 +1,7 @@
-/** The cost of agreement in a run: the figures that experiments measure, computed so that traces of any length can be asked. */
+/**
+ * Computes the cost of consensus in a run. These are the metrics that experiments use, calculated in a way
+ * that scales to any trace length.
+ */
 import { certaintyOf, COST_MEASURES } from '../../model/certainty.ts';
 import type { Nanoseconds } from '../../model/events.ts';
 import type { SlotSpan } from '../../model/ballot-answers.ts';
@@ -18,7 +21,7 @@ import { takenUp } from './taken-up.ts';
 const ELECTIONS_MAX = 100_000;
 const SPANS = [...MESSAGE_SPANS_NS, Infinity].map((_, span) => span).join(', ');
 
-/** A cost is null if the trace does not observe what it needs. */
+/** Implements the `costs` query. A cost is null if the trace does not record the data for it. */
 export function costs(trace: TraceConnection): RunCosts {
   const found = recordedCosts(trace);
   for (const [cost, measure] of Object.entries(COST_MEASURES))
@@ -63,7 +66,10 @@ const UNKNOWN: Omit<RunCosts, 'downtimeMs'> = {
   noOps: null,
 };
 
-/** If only windows of a run were kept, most of its events and messages are gone. Its elections remain. */
+/**
+ * True if no time range was discarded. Otherwise most events and messages are gone, and only the elections
+ * remain.
+ */
 function isWhole(trace: TraceConnection): boolean {
   return trace.statement("SELECT 1 FROM event WHERE kind = 'forgotten' LIMIT 1").get() === undefined;
 }
@@ -81,7 +87,7 @@ function ofCommands(
       `SELECT count(*) AS messages, coalesce(sum(bytes), 0) AS bytes FROM message
       WHERE +rank IN (${RANK_ENTRIES}, ?) AND sent_ns <= ?`,
     )
-    // Where nobody leads, each command asks for promises of its own.
+    // In basic Paxos each command needs its own promises, so those messages count too.
     .get(isLed ? RANK_ENTRIES : RANK_ELECTION, endNs) as { messages: number; bytes: number };
   const syncs = syncsACommand(trace, endNs, done, isLed);
   return {
@@ -92,7 +98,10 @@ function ofCommands(
   };
 }
 
-/** The election that took the place of a leader whom a fault took away; the last such fault counts, and without one the first loss. */
+/**
+ * Finds the election that replaced a leader lost to a fault. It uses the last such fault or, without one, the
+ * first loss of a leader.
+ */
 function replacing(
   trace: TraceConnection,
   endNs: Nanoseconds,
@@ -109,7 +118,10 @@ function replacing(
   return elections.find(({ number }) => number === stretch?.election);
 }
 
-/** From the loss of a leader on: votes or promises, and what the next one was taught before it could lead. A late vote for the lost leader does not count. */
+/**
+ * Counts the messages of a leader change: votes or promises since the loss, and the new leader's catch-up.
+ * Late votes for the lost leader do not count.
+ */
 function ofChange(
   trace: TraceConnection,
   endNs: Nanoseconds,
@@ -133,7 +145,7 @@ function ofChange(
   >;
 }
 
-/** What all new leaders took up. */
+/** Counts the slots that new leaders re-proposed or filled with no-ops. */
 function recovered(
   trace: TraceConnection,
   elections: readonly ElectionRow[],

@@ -1,4 +1,4 @@
-/** The course of a run, stretch by stretch: what two runs are compared by. */
+/** Pages through the outline of a run, which is used to compare two runs. */
 import { CourseDigest, courseKey, courseKinds } from '../../model/course.ts';
 import type { CourseStep } from '../../model/course.ts';
 import { describeEvent } from '../../model/describe.ts';
@@ -10,7 +10,10 @@ import { EVENT_COLUMNS, eventOf } from '../rows.ts';
 import type { EventRow } from '../rows.ts';
 import { parseEventId } from './event-rows.ts';
 
-/** Reads along the source's own numbering and keeps nothing of what it has counted, however long the stretch. */
+/**
+ * Implements the `course` query. It streams the source's events in sequence order, so memory use does not
+ * depend on the length of the range.
+ */
 export function course(trace: TraceConnection, params: QueryParams<'course'>): QueryAnswer<'course'> {
   const { source, scope, fromNs, limit } = params;
   const after = params.after === undefined ? undefined : parseEventId(params.after);

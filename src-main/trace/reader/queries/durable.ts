@@ -1,4 +1,4 @@
-/** The write that brought to a node's disk what the node had taken in. */
+/** Finds the disk write that made a node's log entry durable. */
 import type { LogIndex } from '../../../consensus/replica.ts';
 import type { EventHead, TraceEvent } from '../../model/events.ts';
 import type { TraceConnection } from '../connection.ts';
@@ -6,9 +6,11 @@ import { EVENT_COLUMNS, eventOf } from '../rows.ts';
 import type { EventRow } from '../rows.ts';
 
 /**
- * The end of the first write that began after an event and left the log on disk reaching this far; undefined where the node's process ended before.
- * That the log reaches so far does not suffice: Paxos also writes in the middle of it. A trace from elsewhere tells of no
- * beginnings; there it has to.
+ * Finds the completion of the first write that started after an event and made the log durable up to `index`.
+ * Returns undefined if the process exited first.
+ *
+ * The start matters because Paxos also writes in the middle of the log. External traces do not record when
+ * writes start, so there only the index is checked.
  */
 export function writeAfter(
   trace: TraceConnection,

@@ -1,4 +1,4 @@
-/** The messages that carried a log entry. */
+/** Finds the messages that carried a log entry. */
 import type { LogIndex, Term } from '../../../consensus/replica.ts';
 import type { Nanoseconds } from '../../model/events.ts';
 import type { MessageRow } from '../../model/rows.ts';
@@ -10,7 +10,10 @@ import { allNodes, endNs } from './state-at.ts';
 import { HOLDING } from './entry-missing.ts';
 import { messageBodyOf, messageById } from './messages.ts';
 
-/** An entry that a node never got may be sent to it for the rest of the run: so many copies are looked at, and so many told. */
+/**
+ * The maximum number of messages to examine. An entry that a node never received may be retransmitted for the
+ * rest of the run.
+ */
 const LOOKED_AT_MAX = 20_000;
 const CARRIERS_MAX = 300;
 
@@ -20,7 +23,10 @@ interface RecordedEntries {
   terms?: unknown;
 }
 
-/** In order of sending: from the entry's creation until every node held it, or the run was over. */
+/**
+ * Returns the messages that carried an entry, in send order, from its creation until every node had it or the
+ * run ended.
+ */
 export function carriersOf(
   trace: TraceConnection,
   index: LogIndex,
@@ -45,14 +51,14 @@ function untilNs(trace: TraceConnection, moments: readonly StoryMoment[]): Nanos
   let sentNs = 0;
   for (const { where, stage, atNs } of moments) {
     if (HOLDING.includes(stage) && !got.has(where)) got.set(where, atNs);
-    // A value of Paxos is sent to who holds it already, in a later ballot.
+    // In a later ballot, Paxos resends a value to nodes that already have it.
     if (stage === 'appended' || stage === 'taught') sentNs = Math.max(sentNs, atNs);
   }
   const everybody = allNodes(trace).every((node) => got.has(node));
   return everybody ? Math.max(sentNs, ...got.values()) : endNs(trace);
 }
 
-/** Copies with entries sent within a span, both ends included. */
+/** Yields the ids of messages with entries that were sent between `fromNs` and `toNs`, inclusive. */
 function* candidates(trace: TraceConnection, fromNs: Nanoseconds, toNs: Nanoseconds): Generator<string> {
   const spans = [...MESSAGE_SPANS_NS.keys(), MESSAGE_SPANS_NS.length].join(', ');
   yield* trace.database

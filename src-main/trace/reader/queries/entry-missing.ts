@@ -1,4 +1,4 @@
-/** Which steps of an entry were never taken. */
+/** Finds the steps that a log entry never completed. */
 import type { LogIndex, NodeId } from '../../../consensus/replica.ts';
 import type { MessageRow } from '../../model/rows.ts';
 import type { MissingStep, StoryMoment, StoryStage } from '../../model/stories.ts';
@@ -7,7 +7,7 @@ import { wordsOf } from '../../model/protocols.ts';
 import type { TraceConnection } from '../connection.ts';
 import { endNs, stateAt } from './state-at.ts';
 
-/** Stages by which a node comes to hold it, or its effect. */
+/** The stages in which a node obtains an entry or its effect. */
 export const HOLDING: readonly StoryStage[] = [
   'created',
   'adopted',
@@ -18,7 +18,10 @@ export const HOLDING: readonly StoryStage[] = [
 ];
 const GONE: readonly StoryStage[] = ['truncated', 'lost'];
 
-/** For those who took part when the entry was made. What became of it later (compaction) is nothing that lacks. */
+/**
+ * Lists an entry's missing steps for the nodes that were members when it was created. Compaction does not
+ * count as a missing step.
+ */
 export function missingSteps(
   trace: TraceConnection,
   index: LogIndex,
@@ -72,7 +75,7 @@ function lacking(
 ): string | undefined {
   if (!own.some((stage) => HOLDING.includes(stage)))
     return `never replicated to ${node}: ${whyNot(node, messages)}`;
-  // A snapshot stands for everything before it.
+  // A snapshot covers all earlier entries.
   if (own.includes('restored') || own.includes('compacted') || (end?.applied ?? 0) >= index) return undefined;
   if (own.some((stage) => GONE.includes(stage))) return undefined;
   if (!own.includes('durable') && !own.includes('found')) return `never durable on ${node}`;

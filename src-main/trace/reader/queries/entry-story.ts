@@ -1,4 +1,4 @@
-/** One log entry through append, replicate, commit and apply on every node. */
+/** Follows one log entry as each node appends, replicates, commits and applies it. */
 import { describeCommand } from '../../../consensus/kv/command.ts';
 import { proposerOf } from '../../../consensus/paxos/ballots.ts';
 import type { LogIndex, NodeId, OperationId, Term } from '../../../consensus/replica.ts';
@@ -17,7 +17,7 @@ import { detailOf, findEvent } from './event-rows.ts';
 import { messageById } from './messages.ts';
 import { allNodes, endNs } from './state-at.ts';
 
-/** The entry as one node held it for a while. */
+/** A period during which one node held the entry. */
 export interface HeldEntry {
   readonly node: NodeId;
   readonly term: Term;
@@ -34,7 +34,10 @@ interface StoredRange {
   commands: string | null;
 }
 
-/** Null where no node ever held an entry there. Without a term the one that was committed, else the newest. */
+/**
+ * Implements the `entryStory` query. Returns null if no node ever held an entry at the index. Without a term,
+ * it selects the committed entry, or else the latest.
+ */
 export function entryStory(
   trace: TraceConnection,
   { index, term: wanted }: QueryParams<'entryStory'>,
@@ -48,7 +51,7 @@ export function entryStory(
   for (const node of allNodes(trace)) {
     if (!held.some((one) => one.node === node)) moments.push(...restoredMoment(trace, node, index, held));
   }
-  // Stable: what one node did at one moment stays in the order of its stages.
+  // The sort is stable, so simultaneous stages on one node keep their order.
   moments.sort((a, b) => a.atNs - b.atNs);
   const messages = carriersOf(trace, index, term, moments);
   const created = ranges.find((range) => range.term === term && range.commands !== null);
@@ -92,13 +95,16 @@ function wasCommitted(
     .some((range) => commitOf(trace, index, heldOf(range)) !== undefined);
 }
 
-/** The first commit that reaches so far; undefined where the node had come past the entry before it held it. */
+/**
+ * Finds the commit event that covers the entry. Returns undefined if the node's commit index had passed the
+ * entry before the node held it.
+ */
 function commitOf(trace: TraceConnection, index: LogIndex, held: HeldEntry): TraceEvent | undefined {
   const event = firstEvent(trace, held, 'commit', "body ->> '$.to' >= ?", [index]);
   return event?.kind === 'commit' && event.from < index ? event : undefined;
 }
 
-/** The moment at which a node of Paxos knew it as chosen, though it lacked a slot before it. */
+/** Finds when a Paxos node learned that the slot was chosen while an earlier slot was still missing. */
 function chosenBefore(
   trace: TraceConnection,
   index: LogIndex,
@@ -114,7 +120,7 @@ function applyOf(trace: TraceConnection, index: LogIndex, held: HeldEntry): Trac
   return event?.kind === 'apply' && event.from <= index ? event : undefined;
 }
 
-/** What the node went through with the entry from the moment it held it. */
+/** Lists the entry's stages on one node, from when the node obtained it. */
 function momentsOf(trace: TraceConnection, index: LogIndex, held: HeldEntry): StoryMoment[] {
   const moments: StoryMoment[] = [];
   const add = (stage: StoryStage, event: TraceEvent | undefined, message?: MessageId | null): void => {
@@ -125,7 +131,8 @@ function momentsOf(trace: TraceConnection, index: LogIndex, held: HeldEntry): St
   add(stageOf(begun), begun, begun && messageBehind(trace, begun));
   const written = isWritten(begun) ? writeAfter(trace, begun, index) : undefined;
   add('durable', written && written.atNs < (held.toNs ?? Infinity) ? written : undefined);
-  // A leader tells nobody, and what was on a disk already has been told; neither is looked for through all that was sent.
+  // A leader sends no acknowledgement, and an entry found on disk was acknowledged earlier, so skip the
+  // expensive search for those.
   const tells = stageOf(begun) === 'appended';
   const acknowledged = tells ? acknowledgedAt(trace, index, held) : undefined;
   add('acknowledged', acknowledged, acknowledged && eventId(acknowledged));
@@ -158,7 +165,10 @@ export function momentOf(
   };
 }
 
-/** How the node came to hold it: the append, or the start at which it was found on the disk. */
+/**
+ * Finds the event in which the node obtained the entry: an append, or the start at which it loaded the entry
+ * from disk.
+ */
 function beginning(trace: TraceConnection, index: LogIndex, held: HeldEntry): TraceEvent | undefined {
   const at = momentAt(held.node, held.fromNs);
   return (
@@ -169,7 +179,7 @@ function beginning(trace: TraceConnection, index: LogIndex, held: HeldEntry): Tr
 
 type Written = Extract<TraceEvent, { kind: 'append' | 'accept' | 'choose' }>;
 
-/** What put something into the log at this place. */
+/** Finds the event that wrote to this log index within the span. */
 function writtenAt(trace: TraceConnection, span: Span, index: LogIndex): TraceEvent | undefined {
   for (const kind of ['append', 'accept', 'choose'] as const) {
     const where = "body ->> '$.first' <= ? AND body ->> '$.last' >= ?";
@@ -190,7 +200,7 @@ function stageOf(begun: TraceEvent | undefined): StoryStage {
   return begun.kind === 'accept' && proposerOf(begun.ballot) === begun.source ? 'adopted' : 'appended';
 }
 
-/** The message that a node was taking in when it did this. */
+/** Returns the message that the node was processing when it recorded the event. */
 function messageBehind(trace: TraceConnection, event: TraceEvent): MessageId | null {
   const cause = event.cause === undefined ? undefined : findEvent(trace, event.cause)?.event;
   return cause?.kind === 'deliver' ? cause.message : null;
@@ -209,7 +219,7 @@ function acknowledgedAt(trace: TraceConnection, index: LogIndex, held: HeldEntry
   );
 }
 
-/** What ended a node's holding it. */
+/** Finds the event that removed the entry from a node's log. */
 function endOf(
   trace: TraceConnection,
   index: LogIndex,
@@ -223,7 +233,7 @@ function endOf(
     firstEvent(trace, at, 'compact', "body ->> '$.to' >= ?", [index]) ??
     firstEvent(trace, at, 'snapshot', "body ->> '$.stage' = 'installed'", []);
   if (compacted !== undefined) return ['compacted', compacted];
-  // Another value was accepted in its place; the same one in a higher ballot does not end it.
+  // Another value replaced it. Accepting the same value in a higher ballot is not a removal.
   const replaced = writtenAt(trace, at, index);
   if (isWritten(replaced) && replaced.kind !== 'append')
     return replaced.term === term ? undefined : ['truncated', replaced];
@@ -233,7 +243,7 @@ function endOf(
     : [started.kind === 'node-started' && started.lastIndex >= index ? 'compacted' : 'lost', started];
 }
 
-/** A node that never held the entry may hold its effect: in the snapshot of a leader. */
+/** Finds when a node that never held the entry received its effect in a leader's snapshot. */
 function restoredMoment(
   trace: TraceConnection,
   node: NodeId,
@@ -246,7 +256,7 @@ function restoredMoment(
   return event === undefined ? [] : [momentOf(trace, 'restored', event, messageBehind(trace, event))];
 }
 
-/** The operation whose command it carries: its creator says so. */
+/** Returns the client operation that the entry carries, as recorded by the node that created it. */
 function operationOf(
   trace: TraceConnection,
   index: LogIndex,
@@ -259,7 +269,10 @@ function operationOf(
     : null;
 }
 
-/** Half-open: what ends a node's holding the entry may come with what it does to the next one, in one turn. */
+/**
+ * A time range on one node. It is half-open, because one turn can both remove an entry and process its
+ * replacement.
+ */
 type Span = Pick<HeldEntry, 'node' | 'fromNs' | 'toNs'>;
 
 function momentAt(node: NodeId, atNs: Nanoseconds): Span {
@@ -278,8 +291,8 @@ function firstEvent(
 }
 
 /**
- * Events of a kind that a node recorded within a span, in order; read as far as they are asked for. The order is that of the index: to sort those of
- * one moment, SQLite would look for the next that matches, and there may be none.
+ * Lazily yields a node's events of one kind within a span. It uses index order: to sort ties, SQLite would
+ * scan ahead for the next match, and there may be none.
  */
 function* eventsOf(
   trace: TraceConnection,
@@ -297,7 +310,7 @@ function* eventsOf(
   for (const row of rows) yield eventOf(row as EventRow);
 }
 
-/** When a node last recorded anything: nothing of it is looked for behind that. */
+/** Returns the time of a node's last event, which bounds searches. */
 function lastOf(trace: TraceConnection, node: NodeId): Nanoseconds {
   const last = trace
     .statement(

@@ -1,4 +1,4 @@
-/** Single events of a trace with their sentences. */
+/** Looks up single events and adds their descriptions. */
 import { describeEvent } from '../../model/describe.ts';
 import { eventId } from '../../model/events.ts';
 import type { EventId, TraceEvent } from '../../model/events.ts';
@@ -20,7 +20,7 @@ export function findEvent(trace: TraceConnection, id: EventId): EventDetail | nu
   return row === undefined ? null : detailOf(trace, eventOf(row));
 }
 
-/** Undefined for a text that is no event's id. */
+/** Parses an event id. Returns undefined if the text is not a valid id. */
 export function parseEventId(id: EventId): Omit<Position, 'atNs'> | undefined {
   const [, source, incarnation, seq] = /^(.+)\/(\d{1,15})\/(\d{1,15})$/.exec(id) ?? [];
   if (source === undefined) return undefined;

@@ -12,7 +12,7 @@ import { slicesOf } from './slices.ts';
 import { endNs } from './state-at.ts';
 
 const ROWS_MAX = 50_000;
-/** A window of more than this part of the trace holds too many events to look through for a few. */
+/** A time range longer than 1/WIDE_SHARE of the trace has too many events to scan for a few matches. */
 const WIDE_SHARE = 20;
 const MANY = 5_000;
 
@@ -22,7 +22,7 @@ interface Window {
   newestFirst: boolean;
 }
 
-/** A part of the events that one index serves. */
+/** A subset of the events that can be read with one index. */
 export interface Selection {
   index: 'event_by_time' | 'event_by_kind' | 'event_by_id' | 'event_by_cause';
   where: string;
@@ -46,7 +46,8 @@ export function events(trace: TraceConnection, params: QueryParams<'events'>): Q
   for (const [at, selection] of selections.entries()) {
     const count = countOf(trace, selection, window);
     total += count;
-    // Many need not be found by their messages: the first of them stand near the edge of the window.
+    // If there are many matches, the first ones are near the edge of the range, so a plain scan is faster
+    // than a lookup by message.
     const near = count > MANY ? (narrow[at] ?? selection) : selection;
     for (const row of rowsOf(trace, near, window, limit)) rows.push(row);
   }
@@ -58,7 +59,9 @@ export function events(trace: TraceConnection, params: QueryParams<'events'>): Q
   };
 }
 
-/** Each kind has its own stretch of an index, so that a rare kind is found without reading the others. */
+/**
+ * Splits a filter into one selection per event kind, so that a rare kind is found without reading the others.
+ */
 export function selectionsOf(filter: EventFilter, wide: boolean): Selection[] {
   const { kinds, sources, term, notable } = filter;
   const parts: Where[] = [];
@@ -97,7 +100,7 @@ function isList(passing: ReturnType<typeof eventsWhere>): passing is PassingKind
   return Array.isArray(passing);
 }
 
-/** As `isNotable` of the model. */
+/** Returns the SQL equivalent of `isNotable` for one kind. */
 function notableWhere(kind: EventKind): string[] {
   switch (kind) {
     case 'role':
@@ -119,7 +122,7 @@ function quoted(words: readonly string[]): string {
   return words.map((word) => `'${word}'`).join(', ');
 }
 
-/** Sources with few events: theirs are found faster by who recorded them than by when. */
+/** True for sources with few events, which are faster to find by source than by time. */
 function isQuiet(source: SourceId): boolean {
   return source === 'lab' || source === 'recorder';
 }
@@ -149,7 +152,10 @@ export function rowsOf(
     .iterate(fromNs, toNs, ...values, limit) as Iterable<EventRow>;
 }
 
-/** Reads every event of the window, as far as it comes: a sentence exists only once it is put. */
+/**
+ * Searches the events for text until the time limit is reached. It must read every event, because
+ * descriptions are not stored.
+ */
 function searchText(
   trace: TraceConnection,
   selections: readonly Selection[],
@@ -176,7 +182,7 @@ function searchText(
   };
 }
 
-/** `text` in lower case. */
+/** True if the event's body or description contains `text`, which must be lower case. */
 export function holdsText(trace: TraceConnection, row: EventRow, text: string): boolean {
   return (
     row.body.toLowerCase().includes(text) || detailOf(trace, eventOf(row)).text.toLowerCase().includes(text)

@@ -1,4 +1,4 @@
-/** Counts and times over the whole run, for reports and for comparing runs. */
+/** Computes summary metrics for the whole run, for reports and run comparisons. */
 import type { Term } from '../../../consensus/replica.ts';
 import { percentileMs } from '../../model/latency.ts';
 import type { MessageFigures, OperationFigures, RunFigures } from '../../model/figures.ts';
@@ -19,7 +19,7 @@ function termMax(trace: TraceConnection): Term {
   return max ?? 0;
 }
 
-/** By type, the most frequent first. A copy that nobody sent (the sender's record of it is missing) has no type. */
+/** Counts messages by type, most frequent first. Messages whose `send` event is missing are excluded. */
 function messages(trace: TraceConnection): MessageFigures[] {
   return trace
     .statement(

@@ -1,9 +1,9 @@
-/** A timeline's filter as SQL: conditions on rows of `event` and of `message`. */
+/** Translates a timeline filter into SQL conditions on the `event` and `message` tables. */
 import { EVENT_KINDS } from '../../model/events.ts';
 import type { EventKind } from '../../model/events.ts';
 import type { TimelineFilter } from '../../model/queries.ts';
 
-/** Conditions, joined by AND, and their values in order. */
+/** SQL conditions joined by AND, with their parameter values in order. */
 export interface Where {
   readonly sql: string;
   readonly values: readonly (string | number)[];
@@ -11,7 +11,7 @@ export interface Where {
 
 export const NO_WHERE: Where = { sql: '', values: [] };
 const KINDS: ReadonlySet<string> = new Set(EVENT_KINDS);
-/** What is recorded of a message; only the first three say its type. */
+/** The kinds of events that belong to a message. Only the first three record its type. */
 const MESSAGE_KINDS: readonly EventKind[] = ['send', 'arrive', 'deliver', 'drop'];
 const PROCESS_KINDS = [
   'process-spawned',
@@ -21,19 +21,19 @@ const PROCESS_KINDS = [
   'process-resumed',
 ] as const satisfies readonly EventKind[];
 
-/** Whether anything is asked for at all. */
+/** True if the filter has any condition. */
 export function isFiltering(filter: TimelineFilter | undefined): filter is TimelineFilter {
   if (filter === undefined) return false;
   const { nodes, types, terms, fates, text } = filter;
   return (nodes ?? types ?? terms ?? fates) !== undefined || (text ?? '') !== '';
 }
 
-/** Whether all events of some kinds pass and no others, so that an index leads to the nearest. */
+/** True if the filter selects only by event kind, so that an index can find the nearest match directly. */
 export function isOfKinds({ nodes, types, terms, fates, text }: TimelineFilter): boolean {
   return (nodes ?? terms ?? fates) === undefined && !text && types?.every((type) => KINDS.has(type)) === true;
 }
 
-/** On rows of `message`. */
+/** Translates a filter into conditions on the `message` table. */
 export function messagesWhere({ nodes, types, terms, fates, text }: TimelineFilter): Where {
   const parts: Where[] = [];
   if (nodes) {
@@ -54,23 +54,25 @@ export function messagesWhere({ nodes, types, terms, fates, text }: TimelineFilt
 }
 
 const MESSAGE_WORDS = `lower(type || ' ' || sender || ' → ' || receiver || ' ' || fate || ' ' || coalesce(reason, ''))`;
-/** A message's id names its sending: `source/incarnation/seq`. */
+/** Splits a message id into the key of its `send` event: source, incarnation and seq. */
 const ID_PARTS = `sender, CAST(substr(id, length(sender) + 2) AS INTEGER),
   CAST(substr(id, length(sender) + 2 + instr(substr(id, length(sender) + 2), '/')) AS INTEGER)`;
 const MESSAGE_BODY = `lower(coalesce((SELECT body FROM event WHERE (source, incarnation, seq) = (${ID_PARTS})), ''))`;
 
-/** Events of one kind that can pass, and the condition on their rows besides their kind. */
+/** An event kind that can match a filter, with the remaining conditions on its rows. */
 export interface PassingKind {
   readonly kind: EventKind;
   readonly where: Where;
-  /** The index that finds them. */
+  /** The index to use for this kind. */
   readonly index: 'event_by_kind' | 'event_by_id' | 'event_by_cause';
 }
 
 /**
- * The events of these kinds (all, if undefined) that can pass; one condition for all of them where they need not be told apart. The text is
- * not looked at: sentences exist only once they are put. `wide`: much of the trace is looked at, so that events of messages are found
- * by their messages rather than among all of their kind.
+ * Translates a filter into conditions on the `event` table, for the given kinds (default: all). Returns a
+ * single condition if all kinds share it. The text filter is ignored, because descriptions are not stored.
+ *
+ * Set `wide` for a large time range, so that message events are looked up through the `message` table instead
+ * of scanned by kind.
  */
 export function eventsWhere(
   { nodes, types, terms, fates }: TimelineFilter,
@@ -107,7 +109,10 @@ export function eventsWhere(
   return passing;
 }
 
-/** Events of the messages wanted. A receipt's cause is its message; a sending is known by the parts of its id. */
+/**
+ * Returns a condition that matches the events of the wanted messages. A receipt's cause is the message id,
+ * and a `send` event's own id is the message id.
+ */
 function ofMessages(kind: EventKind, wanted: TimelineFilter, wide: boolean): Where {
   const { sql, values } = messagesWhere(wanted);
   if (wide) {

@@ -1,4 +1,4 @@
-/** Query name -> the function that answers it. */
+/** Maps each query name to its implementation. */
 import type { QueryAnswer, QueryName, QueryParams } from '../../model/queries.ts';
 import type { TraceConnection } from '../connection.ts';
 import { ballot } from './ballot.ts';

@@ -1,4 +1,4 @@
-/** The few moments of a run that somebody wants to see first. */
+/** Finds the key points of a run that a user wants to see first. */
 import type { OperationId } from '../../../consensus/replica.ts';
 import type { Nanoseconds } from '../../model/events.ts';
 import type { KeyMoments } from '../../model/queries.ts';
@@ -42,7 +42,10 @@ function firstLoss(trace: TraceConnection): Pick<KeyMoments, 'leaderLost' | 'rec
   };
 }
 
-/** Goes back from the last operation, so that at each answer it is known since when those wait that were not answered before. */
+/**
+ * Finds the longest period in which clients got no reply. It scans backwards, so that at each reply it knows
+ * when the operations still waiting were invoked.
+ */
 function longestUnanswered(trace: TraceConnection): KeyMoments['unanswered'] {
   const [completed = [], invoked = [], answered = []] = readColumns(
     trace,

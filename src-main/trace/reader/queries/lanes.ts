@@ -12,7 +12,10 @@ interface Window {
 
 type StoredLane = LaneSegment & { lease: number };
 
-/** Segments and leases of all nodes, clipped to the window; a node that was never started has none. */
+/**
+ * Implements the `lanes` query: each node's segments and leases, clipped to the time range. A node that never
+ * started has none.
+ */
 export function lanes(trace: TraceConnection, window: Window): QueryAnswer<'lanes'> {
   const isOpen = window.toNs > endNs(trace);
   const segments: LaneSegment[] = [];
@@ -22,7 +25,7 @@ export function lanes(trace: TraceConnection, window: Window): QueryAnswer<'lane
     let lease: LeaseStretch | undefined;
     for (const row of clippedRows(trace, node, window, isOpen)) {
       const { fromNs, toNs, status, role, term } = row;
-      // Where only the lease changed, the segment goes on, and the other way round.
+      // A change of lease does not end a segment, and a change of segment does not end a lease.
       if (segment?.status === status && segment.role === role && segment.term === term) segment.toNs = toNs;
       else segments.push((segment = { node, fromNs, toNs, status, role, term }));
       if (row.lease === 0) lease = undefined;
@@ -33,7 +36,7 @@ export function lanes(trace: TraceConnection, window: Window): QueryAnswer<'lane
   return { segments: segments.sort((a, b) => a.fromNs - b.fromNs || byNumber(a.node, b.node)), leases };
 }
 
-/** Each found in the index by the one before. */
+/** Lists the distinct nodes by skipping through the index from one to the next. */
 function nodesWithLanes(trace: TraceConnection): string[] {
   return trace
     .statement(
