@@ -23,22 +23,22 @@ const STATISTICS: ReadonlyMap<string, string> = new Map([
  */
 export function checkTables(database: SqliteDatabase, file: string): void {
   if (database.pragma('application_id', { simple: true }) !== APPLICATION_ID) {
-    throw new TraceRefused(`${file} is not a trace: it is an SQLite file of something else. ${CHOOSE}.`);
+    throw new TraceRefused(`${file} is an SQLite file, but not a trace. ${CHOOSE}.`);
   }
   const version = Number(database.pragma('user_version', { simple: true }));
   if (version > SCHEMA_VERSION) {
     throw new TraceRefused(
-      `${file} was recorded by a later Quorum Lab (trace version ${version}; this one reads ${SCHEMA_VERSION}). Update Quorum Lab to open it.`,
+      `${file} was recorded by a later version of Quorum Lab (trace version ${version}; this one reads up to ${SCHEMA_VERSION}). Update Quorum Lab to open it.`,
     );
   }
   const schema = schemaOf(version);
   if (schema === undefined || !hasObjectsOf(schema, database))
-    throw damaged(file, 'its tables are not those of a trace');
+    throw damaged(file, 'its tables do not match the trace schema');
   const runs = database.prepare('SELECT count(*) FROM (SELECT 1 FROM run LIMIT 2)').pluck().get();
-  if (runs !== 1) throw damaged(file, 'it says nothing about its run');
+  if (runs !== 1) throw damaged(file, 'it does not describe exactly one run');
   // The run id is used in folder names and links, so it must be validated.
   const runId: unknown = database.prepare('SELECT substr(run_id, 1, 40) FROM run').pluck().get();
-  if (typeof runId !== 'string' || !RUN_ID.test(runId)) throw damaged(file, 'the id of its run is none');
+  if (typeof runId !== 'string' || !RUN_ID.test(runId)) throw damaged(file, 'its run id is invalid');
 }
 
 /**

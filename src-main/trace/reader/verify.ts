@@ -97,8 +97,7 @@ function badForms(database: SqliteDatabase, tell: (done: number) => void): strin
         .prepare(`SELECT count(*) FROM "${table.name}" NOT INDEXED WHERE (${form}) ${where}`)
         .pluck()
         .get() as number;
-      if (bad > 0)
-        problems.push(`${bad} ${bad === 1 ? 'row' : 'rows'} of ${table.name} not of a trace's form`);
+      if (bad > 0) problems.push(`${bad} malformed ${bad === 1 ? 'row' : 'rows'} in ${table.name}`);
     } catch (error) {
       const problem = `${table.name}: ${reasonOf(error)}`;
       if (!problems.includes(problem)) problems.push(problem);

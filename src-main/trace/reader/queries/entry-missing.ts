@@ -38,7 +38,7 @@ export function missingSteps(
     const members = membersAt(trace, first.atNs).length;
     missing.push({
       node: null,
-      text: `never ${committed}: it had been durable on ${holders.size} of ${members} nodes`,
+      text: `never ${committed}: it was durable on ${holders.size} of ${members} nodes`,
     });
   }
   for (const node of membersAt(trace, first.atNs)) {
@@ -85,11 +85,15 @@ function lacking(
 
 function whyNot(node: NodeId, messages: readonly MessageRow[]): string {
   const sent = messages.filter(({ to }) => to === node);
-  if (sent.length === 0) return 'no message carried it there';
-  const reasons = [...new Set(sent.map(({ fate, reason }) => reason ?? fate))].slice(0, 2).join(', ');
+  if (sent.length === 0) return 'no message with it was sent there';
+  const reasons = [
+    ...new Set(sent.map(({ fate, reason }) => reason ?? (fate === 'under-way' ? 'still in flight' : fate))),
+  ]
+    .slice(0, 2)
+    .join(', ');
   const copies =
     sent.length === 1 ? 'the message that carried it' : `the ${sent.length} messages that carried it`;
   return sent.some(({ fate }) => fate === 'delivered')
-    ? `it refused ${copies}, or ended before it had taken it in`
-    : `${copies} never came in (${reasons})`;
+    ? `the node rejected ${copies}, or exited before appending it`
+    : `${copies} never arrived (${reasons})`;
 }
