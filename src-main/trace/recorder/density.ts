@@ -1,4 +1,4 @@
-/** Counts what happens by slots of time, so that a zoomed-out drawing need not read the events. */
+/** Counts events per time slot, so that a zoomed-out drawing does not have to read them individually. */
 import type { LogIndex, NodeId } from '../../consensus/replica.ts';
 import { describeEvent } from '../model/describe.ts';
 import { eventId } from '../model/events.ts';
@@ -23,14 +23,17 @@ interface OperationCounts {
   failed: number;
   unknown: number;
   maxNs: Nanoseconds;
-  /** Class of latency -> how many. */
+  /** The latency histogram, mapping bucket to count. */
   latencies: Record<number, number>;
 }
 
-/** `n1>n2` -> sent by rank (elections, entries, heartbeats), and how many of them never arrived. */
+/**
+ * Maps each link (`n1>n2`) to its message counts by rank (elections, entries, heartbeats), followed by the
+ * number never delivered.
+ */
 export type LinkCounts = Record<string, [number, number, number, number]>;
 
-/** Node -> index: the last entry that it appended, and how far it knew its log committed. */
+/** Each node's last appended index and its commit index. */
 interface LogProgress {
   appended: Record<NodeId, LogIndex>;
   committed: Record<NodeId, LogIndex>;
@@ -42,7 +45,7 @@ export class Density {
   readonly #logs: Slots<LogProgress>;
   readonly #links: Slots<LinkCounts>;
   readonly #marks: Marks;
-  /** The protocol in whose words marks are told. */
+  /** The protocol whose terms are used in the descriptions of marks. */
   readonly #protocol: string;
 
   constructor(database: SqliteDatabase) {
@@ -54,7 +57,7 @@ export class Density {
     this.#protocol = protocolIn(database);
   }
 
-  /** Messages count when they are sent, operations when they complete. */
+  /** Counts an event. Messages are counted when they are sent, and operations when they complete. */
   count(kind: EventKind, atNs: Nanoseconds): void {
     const counts = this.#counts.at(atNs);
     counts.events++;
@@ -70,7 +73,7 @@ export class Density {
     rise(this.#logs.at(atNs).committed, node, to);
   }
 
-  /** A mark of its node's lane, should it be one. */
+  /** Records the event as a lane mark, if it is one. */
   mark(event: TraceEvent): void {
     const kind = markOf(event);
     if (kind !== undefined)
@@ -100,7 +103,10 @@ export class Density {
     else counts[2]++;
   }
 
-  /** `by` is 1 for a copy that will never be delivered, -1 for one that was taken for such. */
+  /**
+   * Adjusts the count of lost messages: `by` is 1 for a loss, or -1 if a message counted as lost was
+   * delivered after all.
+   */
   lost(from: NodeId, to: NodeId, sentNs: Nanoseconds, by: 1 | -1): void {
     this.#link(from, to, sentNs)[3] += by;
   }
@@ -216,7 +222,7 @@ function linkSlots(database: SqliteDatabase): Slots<LinkCounts> {
   });
 }
 
-/** The same text in whatever order the fields came. */
+/** Serializes an object with sorted keys, so that the text does not depend on insertion order. */
 function sortedJson(fields: Readonly<Record<string, unknown>>): string {
   const names = Object.keys(fields).sort();
   return `{${names.map((name) => `${JSON.stringify(name)}:${JSON.stringify(fields[name])}`).join(',')}}`;

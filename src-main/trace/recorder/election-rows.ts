@@ -1,4 +1,4 @@
-/** Keeps the tables of elections and of stretches without a leader as the detector finds them. */
+/** Maintains the `election` and `leaderless` tables from the election detector's results. */
 import { repairOlderEvents } from '../migrate/older-events.ts';
 import type { Nanoseconds, TraceEvent } from '../model/events.ts';
 import { ELECTION_KINDS, ElectionDetector } from '../model/elections.ts';
@@ -16,16 +16,16 @@ import { compareEvents } from './spool-folder.ts';
 const COLUMNS =
   'number, term, leader, previous_leader, lost_ns, started_ns, first_candidacy_ns, elected_ns, first_commit_ns, detection_ms, campaign_ms, first_commit_ms, downtime_ms, split_votes, candidates, voters, event';
 
-/** Rows older than these do not change any more while the run lasts; closing writes all of them once more. */
+/** Only this many of the latest rows are rewritten during a run. Closing the trace rewrites all of them. */
 const CHANGING_ROWS = 8;
 
 export class ElectionRows {
   readonly #quorums: Quorums;
   #detector: ElectionDetector;
   #last: TraceEvent | undefined;
-  /** The earliest event that came after others that it should have preceded. */
+  /** The time of the earliest event that arrived out of order. */
   #lateNs = Infinity;
-  /** The newest event that tells of more than clients served and entries committed. */
+  /** The time of the latest event other than a client operation, append or commit. */
   #turnNs = 0;
   readonly #detecting = new PacedWork(() => this.#detectAnew());
   #written: ElectionRow[] = [];
@@ -36,7 +36,7 @@ export class ElectionRows {
   readonly #writeStretch: SqliteStatement;
   readonly #removeStretches: SqliteStatement;
 
-  /** Takes up what an earlier recorder of the same file has recorded. */
+  /** Resumes from the events that an earlier recorder wrote to the same file. */
   constructor(database: SqliteDatabase) {
     this.#database = database;
     this.#quorums = quorumsOf(database);
@@ -51,13 +51,13 @@ export class ElectionRows {
     this.#detecting.run();
   }
 
-  /** Elections so far, in order of term. */
+  /** Returns the elections so far, in term order. */
   rows(): ElectionRow[] {
     this.#correct();
     return this.#detector.elections();
   }
 
-  /** Stretches without a leader so far, in order. */
+  /** Returns the leaderless periods so far, in order. */
   leaderless(): LeaderlessRow[] {
     this.#correct();
     return this.#detector.leaderless();
@@ -81,7 +81,7 @@ export class ElectionRows {
       this.#writeStretches(stretches, stretches.length - CHANGING_ROWS);
   }
 
-  /** Before the trace is closed: from the recorded events in their order, whenever each of them came. */
+  /** Writes the final rows before the trace is closed, recomputing them if any event arrived out of order. */
   finish(): void {
     const repaired = repairOlderEvents(this.#database, ELECTION_KINDS);
     if (repaired !== undefined) this.#detectAnew(repaired);
@@ -91,14 +91,14 @@ export class ElectionRows {
   }
 
   /**
-   * All events are read for it, so it is left to the end where nothing turned since the late event: in which order a leader's commits and
-   * their clients' answers came changes no row.
+   * Recomputes the elections after an out-of-order event. This reads all events, so it is deferred while only
+   * steady-state events follow, whose order changes no row.
    */
   #correct(): void {
     if (this.#turnNs >= this.#lateNs && this.#detecting.due) this.#detecting.run();
   }
 
-  /** Only the rows themselves can tell of what is forgotten. */
+  /** Reads the stored rows for discarded time ranges, which cannot be recomputed from events. */
   #lasting(): Lasting {
     const beforeNs = forgottenToNs(this.#database);
     if (beforeNs === 0) return { elections: [], leaderless: [], beforeNs };
@@ -136,7 +136,10 @@ export class ElectionRows {
     this.#written = rows;
   }
 
-  /** The last of them may begin later than it seemed at first, so those that are written anew are removed before. */
+  /**
+   * Writes the leaderless periods. The start of the last one can move, so the rows are deleted before they
+   * are rewritten.
+   */
   #writeStretches(stretches: LeaderlessRow[], from: number): void {
     const changing = stretches.slice(Math.max(0, from));
     this.#removeStretches.run(from > 0 ? (changing[0]?.fromNs ?? 0) : 0);
@@ -145,7 +148,7 @@ export class ElectionRows {
     this.#writtenStretches = stretches;
   }
 
-  /** Elections that were over then stay as they are, and what they came of need not be kept. */
+  /** Finalizes the elections that ended before `beforeNs` and frees their data. */
   forget(beforeNs: Nanoseconds): void {
     this.#detector.forget(beforeNs);
   }

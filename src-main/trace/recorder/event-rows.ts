@@ -1,10 +1,13 @@
-/** Turns spooled events into rows of `event`. */
+/** Converts spooled events to rows of the `event` table. */
 import type { EventHead, EventId, EventPayload, TraceEvent } from '../model/events.ts';
 import type { SpooledEvent } from '../spool/reader.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
 import type { PayloadFacts } from './payload-facts.ts';
 
-/** Parses the payload. The spool is the lab's own file and its frames are checksummed, so its form is not checked again. */
+/**
+ * Parses a spooled event. It is not validated, because the lab wrote the spool itself and its frames are
+ * checksummed.
+ */
 export function toTraceEvent(spooled: SpooledEvent): TraceEvent {
   const event = JSON.parse(spooled.json) as EventPayload & {
     -readonly [F in keyof SpooledEvent]?: SpooledEvent[F];
@@ -18,7 +21,7 @@ export function toTraceEvent(spooled: SpooledEvent): TraceEvent {
   return event as TraceEvent;
 }
 
-/** So many are inserted together, which costs less. */
+/** The batch size for inserts. */
 const ROWS_AT_ONCE = 200;
 
 const COLUMNS = 'source, incarnation, seq, at_ns, step, cause, kind, term, body';
@@ -28,7 +31,7 @@ const VALUES_A_ROW = COLUMNS.split(', ').length;
 export class EventRows {
   readonly #insert: SqliteStatement;
   readonly #insertMany: SqliteStatement;
-  /** Values of rows that wait for others, if need be until `flush`. */
+  /** The values of rows that are waiting for a full batch or for `flush`. */
   #waiting: unknown[] = [];
 
   constructor(database: SqliteDatabase) {
@@ -37,7 +40,11 @@ export class EventRows {
     this.#insertMany = database.prepare(`INSERT INTO event (${COLUMNS}) VALUES ${rows}`);
   }
 
-  /** @param said the cause that its source gave */
+  /**
+   * Queues an event row.
+   *
+   * @param said The cause that the event's source recorded.
+   */
   insert(
     { source, incarnation, seq, atNs, step }: Omit<EventHead, 'cause'>,
     said: EventId | null,

@@ -1,4 +1,7 @@
-/** The thread that writes the events of a long run while another gathers the rest; see `making.ts`. It ends when they are written. */
+/**
+ * The worker thread that writes the events of a long run while the main thread builds the other tables (see
+ * `making.ts`). It exits when it is done.
+ */
 import { workerData } from 'node:worker_threads';
 import { createDeferredIndexes, createTables, dropDeferredIndexes } from '../schema.ts';
 import { EventRows } from './event-rows.ts';

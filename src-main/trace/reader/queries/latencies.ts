@@ -1,4 +1,4 @@
-/** How long acknowledged operations took, over a whole run. */
+/** Computes the latencies of acknowledged operations over a whole run. */
 import { classEndMs, latencyClass } from '../../model/latency.ts';
 import type { QueryAnswer, QueryParams } from '../../model/queries.ts';
 import type { OperationRow } from '../../model/rows.ts';
@@ -7,7 +7,9 @@ import type { TraceConnection } from '../connection.ts';
 import { OPERATION_COLUMNS } from './operations.ts';
 import { isFew, isForgotten } from './slots.ts';
 
-/** So many operations are looked at one by one; of more the slots tell. */
+/**
+ * The maximum number of operations to read individually. Beyond that, the precomputed time slots are used.
+ */
 const LOOKED_AT_MAX = 4_000;
 const ACKNOWLEDGED = `FROM operation INDEXED BY operation_by_completion WHERE completed_ns >= 0 AND outcome = 'ok'`;
 

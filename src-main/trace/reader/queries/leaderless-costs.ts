@@ -1,4 +1,7 @@
-/** Costs that elections tell elsewhere: where nobody leads, the last fault and each slot tell them. */
+/**
+ * Computes the costs that other protocols derive from elections. Basic Paxos has none, so they come from the
+ * last fault and from each slot.
+ */
 import type { Nanoseconds } from '../../model/events.ts';
 import type { RunCosts } from '../../model/figures.ts';
 import type { Stretch } from '../../model/stretches.ts';
@@ -43,7 +46,7 @@ function downtime(trace: TraceConnection, endNs: Nanoseconds): number | null {
   return waitedNs / 1e6;
 }
 
-/** Slots in which a server proposed what another one had begun. */
+/** Counts the slots in which a node re-proposed another node's value. */
 function adopted(trace: TraceConnection, endNs: Nanoseconds): number {
   return trace
     .statement(

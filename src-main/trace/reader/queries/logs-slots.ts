@@ -1,4 +1,4 @@
-/** Which slots of Paxos are chosen, and which node knows that. */
+/** Determines which Paxos slots are chosen, and which nodes know that. */
 import type { LogIndex, NodeId, Term } from '../../../consensus/replica.ts';
 import type { SlotSpan } from '../../model/ballot-answers.ts';
 import type { Nanoseconds } from '../../model/events.ts';
@@ -8,10 +8,13 @@ import { heldUpTo, wasOnDisk } from './acceptances.ts';
 import type { HeldValues } from './acceptances.ts';
 import { ballotQuorums } from './ballot-quorums.ts';
 
-/** A node that lacks one slot may learn of so many behind it. */
+/** The maximum number of `choose` events to read for slots after a gap. */
 const LEARNED_MAX = 5_000;
 
-/** By position whether the node knows that the slot is chosen: up to its prefix without a hole, and where it was told so behind that. */
+/**
+ * Returns, for each position, whether the node knows that the slot is chosen. That covers its chosen prefix,
+ * and later slots that it learned about individually.
+ */
 export function knownAt(
   trace: TraceConnection,
   node: NodeState,
@@ -31,7 +34,7 @@ function learnedBehind(
   upTo: LogIndex,
 ): SlotSpan[] {
   if (Math.min(upTo, lastIndex) <= commit) return [];
-  // A node learns that of a slot no earlier than it holds a value there.
+  // A node cannot know that a slot is chosen before it holds a value there.
   const heldNs = trace
     .statement(
       `SELECT min(from_ns) FROM entry INDEXED BY entry_by_end
@@ -40,7 +43,7 @@ function learnedBehind(
     .pluck()
     .get(id, commit, lastIndex, atNs, atNs) as Nanoseconds | null;
   if (heldNs === null) return [];
-  // A node forgets which slots behind a hole are chosen when its process ends.
+  // A node forgets which slots after a gap are chosen when it restarts.
   return trace
     .statement(
       `SELECT body ->> '$.first' AS first, body ->> '$.last' AS last FROM event INDEXED BY event_by_kind
@@ -56,8 +59,11 @@ interface KnownSlots {
 }
 
 /**
- * By position the ballot in which the chosen value was first proposed, 0 where that is unknown; null while none is chosen. It is chosen once an accept
- * quorum has had it on disk in one ballot (Paxos Made Simple §2.2), which nobody may know yet, and stays so while a later ballot takes it up.
+ * Returns, for each position, the ballot in which the chosen value was first proposed: 0 if unknown, null if
+ * no value is chosen.
+ *
+ * A value is chosen once an accept quorum has had it on disk in one ballot (Paxos Made Simple §2.2), even if
+ * no node knows that yet. It stays chosen when a later ballot re-proposes it.
  */
 export function chosenAt(
   trace: TraceConnection,
@@ -100,8 +106,8 @@ function heldBySlot(
 }
 
 /**
- * The value of a slot that is known to be chosen only by nodes that have compacted it. Ballots after the one that chose it propose the same value, so the
- * highest tells which, unless the trace has forgotten it.
+ * Identifies the value of a chosen slot that the knowing nodes have compacted. Later ballots must propose the
+ * same value, so the highest ballot identifies it, unless its events were discarded.
  */
 function compactedValue(values: readonly HeldValues[], accept: number): Term {
   const newest = values.reduce((best, one) => (one.ballot > best.ballot ? one : best), NOTHING);

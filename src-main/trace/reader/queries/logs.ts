@@ -1,4 +1,4 @@
-/** All nodes' logs beside each other at a moment. */
+/** Implements the `logs` query: all nodes' logs side by side at one point in time. */
 import { describeCommand } from '../../../consensus/kv/command.ts';
 import type { LogIndex, Term } from '../../../consensus/replica.ts';
 import type { Nanoseconds } from '../../model/events.ts';
@@ -12,7 +12,10 @@ import { chosenAt, knownAt, runAt } from './logs-slots.ts';
 import { stateAt } from './state-at.ts';
 
 const COUNT_MAX = 1_000;
-/** Entries are stored by runs, as they were appended: of those that end so far behind a position, none begins before it. */
+/**
+ * The assumed maximum length of a stored range of entries. A range that ends this far after an index cannot
+ * contain it.
+ */
 const RUN_MAX = 1_000;
 
 export function logs(trace: TraceConnection, params: QueryParams<'logs'>): LogWindow {
@@ -21,7 +24,7 @@ export function logs(trace: TraceConnection, params: QueryParams<'logs'>): LogWi
   const newest = Math.max(0, ...nodes.map((node) => node.lastIndex));
   const firstIndex = params.firstIndex ?? Math.max(1, newest - count + 1);
   const gone = nodes.map((node) => removedFrom(trace, node, params.atNs, firstIndex, firstIndex + count - 1));
-  // Nobody may hold anything any more where entries were removed.
+  // Extend the view to removed entries, even if no node has an entry at those indexes any more.
   const reach = Math.max(newest, ...gone.flatMap((removed) => [...removed.keys()]));
   const lastIndex = Math.min(firstIndex + count - 1, reach);
   const positions = Array.from(
@@ -58,7 +61,7 @@ export function logs(trace: TraceConnection, params: QueryParams<'logs'>): LogWi
   };
 }
 
-/** By position: what the node held there up to some moment before, unless the same stands there now. */
+/** Returns, by index, the entries that the node used to hold, unless it holds the same entry again. */
 function removedFrom(
   trace: TraceConnection,
   node: NodeState,
@@ -93,8 +96,8 @@ function termAt(node: NodeState, index: LogIndex): Term | null {
 }
 
 /**
- * What stands at a position: the value that is chosen, where that is told; else according to the node that has committed furthest, of those that
- * hold something there.
+ * Returns the command at each position: the chosen value if known, and otherwise the entry of the node with
+ * the highest commit index that has one.
  */
 function commandsOf(
   trace: TraceConnection,

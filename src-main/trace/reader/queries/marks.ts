@@ -1,4 +1,4 @@
-/** What happened on a lane besides roles and messages. */
+/** Queries the lane marks: events other than role changes and messages. */
 import { BALLOT_MARKS, MARK_KINDS, markOf, type BallotMark } from '../../model/lane-marks.ts';
 import type { QueryAnswer, QueryParams } from '../../model/queries.ts';
 import type { LaneMark } from '../../model/timeline-rows.ts';
@@ -11,13 +11,16 @@ import { detailOf } from './event-rows.ts';
 import { bucketOf, isFew, isForgotten, slotsFor } from './slots.ts';
 import type { SlotRange } from './slots.ts';
 
-/** So many events are looked at one by one; of more the slots tell. */
+/** The maximum number of events to read individually. Beyond that, the precomputed time slots are used. */
 const EVENTS_MAX = 300;
 
 const MARK_KIND_LIST = [...MARK_KINDS].map((kind) => `'${kind}'`).join(', ');
 const WHERE = `FROM event INDEXED BY event_by_kind WHERE kind IN (${MARK_KIND_LIST}) AND at_ns >= ? AND at_ns < ?`;
 
-/** The first of each bucket stands for the others of its kind and node. */
+/**
+ * Implements the `marks` query. In each bucket, the first mark represents all others of the same kind and
+ * node.
+ */
 export function marks(trace: TraceConnection, params: QueryParams<'marks'>): QueryAnswer<'marks'> {
   const { fromNs, toNs } = params;
   if (toNs <= fromNs) return { marks: [] };
@@ -73,7 +76,7 @@ function isBallot(kind: Counted['kind']): kind is BallotMark {
   return BALLOT_MARKS.some((mark) => mark === kind);
 }
 
-/** In order of time. */
+/** Adds a mark to its bucket. Marks must be added in time order. */
 function gather(gathered: Map<string, LaneMark>, bucket: number, mark: LaneMark): void {
   const key = `${bucket} ${mark.node} ${mark.kind}`;
   const first = gathered.get(key);

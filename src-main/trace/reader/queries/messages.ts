@@ -9,9 +9,9 @@ import { isFiltering, messagesWhere } from './filter.ts';
 import { slicesOf } from './slices.ts';
 
 const ROWS_MAX = 50_000;
-/** When not all can be drawn, so many stretches of the window get their share. */
+/** If there are too many messages to draw, the time range is sampled in this many intervals. */
 const STRETCHES = 100;
-/** A stretch gets at most so many times its fair share. */
+/** An interval gets at most this multiple of its fair share of rows. */
 const SHARE_MAX = 2;
 
 const COLUMNS =
@@ -43,7 +43,7 @@ export function messageById(trace: TraceConnection, id: MessageId): MessageRow |
   return row === undefined ? null : messageOf(row as StoredMessage);
 }
 
-/** As its sending was recorded; empty where that is not in the trace. */
+/** Returns a message's body from its `send` event, or an empty object if that event is not in the trace. */
 export function messageBodyOf(trace: TraceConnection, id: MessageId): object {
   const parts = parseEventId(id);
   if (parts === undefined) return {};
@@ -55,8 +55,8 @@ export function messageBodyOf(trace: TraceConnection, id: MessageId): object {
 }
 
 /**
- * The most telling kinds first. Of a kind that does not fit as a whole, every stretch of the window shows its share, so
- * that a zoomed-out drawing is thinned evenly instead of ending in the middle.
+ * Implements the `messages` query, with the most important classes first. A class that does not fit is
+ * sampled across the whole range, so that a zoomed-out drawing is thinned evenly instead of stopping halfway.
  */
 export function messages(trace: TraceConnection, params: QueryParams<'messages'>): QueryAnswer<'messages'> {
   const { fromNs, toNs, filter } = params;
@@ -80,7 +80,10 @@ function ranksOf(heartbeats: boolean): number[] {
   return heartbeats ? [RANK_ELECTION, RANK_ENTRIES, RANK_HEARTBEAT] : [RANK_ELECTION, RANK_ENTRIES];
 }
 
-/** Messages that pass a filter, as far as the search comes; where a rank does not fit, every so-manieth is taken. */
+/**
+ * Finds the messages that match a filter, until the time limit is reached. If a rank does not fit, every Nth
+ * message is returned.
+ */
 function passing(
   trace: TraceConnection,
   { fromNs, toNs, heartbeats, limit }: QueryParams<'messages'>,
@@ -97,7 +100,7 @@ function passing(
   for (const slice of slicesOf(trace, { fromNs, toNs })) {
     for (const { rank, keys } of found) {
       for (const { span, sentFromNs } of sentWindows(fromNs)) {
-        // What was sent before the window and reaches into it is looked at first.
+        // The first slice also covers messages that were sent before the range and overlap it.
         const sinceNs = slice.fromNs === fromNs ? sentFromNs : slice.fromNs;
         for (const key of keysOf.iterate(rank, span, sinceNs, slice.toNs, fromNs, ...values))
           keys.push(key as number);
@@ -121,7 +124,10 @@ function passing(
   return { rows: rows.map(messageOf), total, all, ...(goOnNs === undefined ? {} : { goOnNs }) };
 }
 
-/** Where copies of each class of span may have been sent to touch a window, as far back as the class goes. */
+/**
+ * Returns, for each class of flight time, the earliest send time at which a message can overlap a range that
+ * starts at `fromNs`.
+ */
 export function sentWindows(fromNs: Nanoseconds): { span: number; sentFromNs: Nanoseconds }[] {
   const bounded = MESSAGE_SPANS_NS.map((boundNs, span) => ({
     span,
@@ -133,12 +139,18 @@ export function sentWindows(fromNs: Nanoseconds): { span: number; sentFromNs: Na
 export const TOUCHES =
   'rank = ? AND span = ? AND sent_ns >= ? AND sent_ns < ? AND (ended_ns IS NULL OR ended_ns >= ?)';
 
-/** So many of a rank and span are counted one by one; of more the slots tell. */
+/**
+ * The maximum number of messages per rank and span to count individually. Beyond that, the precomputed time
+ * slots are used.
+ */
 const COUNTED_MAX = 4_000;
-/** Slots that a window is counted by, at the least. */
+/** The minimum number of time slots for an estimated count. */
 const SLOTS_MIN = 20;
 
-/** Exact up to some thousands; else the copies sent in the window, by slots whose middle lies in it. */
+/**
+ * Counts the messages that overlap a range. Above a few thousand, it estimates the count from the time slots
+ * whose midpoints are in the range.
+ */
 function countTouching(trace: TraceConnection, rank: number, fromNs: Nanoseconds, toNs: Nanoseconds): number {
   let count = 0;
   for (const { span, sentFromNs } of sentWindows(fromNs)) {
@@ -155,7 +167,10 @@ function countTouching(trace: TraceConnection, rank: number, fromNs: Nanoseconds
   return count;
 }
 
-/** Undefined for a window too short for slots. */
+/**
+ * Estimates the number of messages sent in a range. Returns undefined if the range is too short for the time
+ * slots.
+ */
 function countSent(
   trace: TraceConnection,
   rank: number,
@@ -221,7 +236,8 @@ function thinned(
   for (let stretch = 0; stretch < stretches; stretch++) {
     const sentFromNs = fromNs + Math.floor(((toNs - fromNs) * stretch) / stretches);
     const sentToNs = fromNs + Math.floor(((toNs - fromNs) * (stretch + 1)) / stretches);
-    // What a quiet stretch left over goes to the next ones, but not all at once, or the first busy one would look far busier than the rest.
+    // Carry a quiet interval's unused rows forward gradually. Otherwise the next busy interval would look
+    // much busier than the rest.
     const due = Math.floor((limit * (stretch + 1)) / stretches) - rows.length;
     let share = Math.min(due, SHARE_MAX * Math.ceil(limit / stretches));
     for (let span = MESSAGE_SPANS_NS.length; span >= 0 && share > 0; span--) {

@@ -1,4 +1,4 @@
-/** One client operation from call to reply. */
+/** Follows one client operation from call to reply. */
 import type { OperationId } from '../../../consensus/replica.ts';
 import type { EventKind, Nanoseconds, TraceEvent } from '../../model/events.ts';
 import type { QueryParams } from '../../model/queries.ts';
@@ -14,7 +14,7 @@ import { EVENT_COLUMNS, IN_ORDER, eventOf } from '../rows.ts';
 import type { EventRow } from '../rows.ts';
 import { entryStory, momentOf } from './entry-story.ts';
 
-/** A client gives up before this. An operation without an end is looked for so far. */
+/** How far to search for an operation that did not succeed. Clients time out before this. */
 const LASTS_NS_MAX = 120_000_000_000;
 const MOMENTS_MAX = 500;
 const ENTRIES_MAX = 4;
@@ -27,7 +27,7 @@ const STAGES: Partial<Record<EventKind, StoryStage>> = {
   complete: 'completed',
 };
 
-/** Null where the trace knows no such operation. */
+/** Implements the `operationStory` query. Returns null if the operation is not in the trace. */
 export function operationStory(
   trace: TraceConnection,
   { id }: QueryParams<'operationStory'>,
@@ -41,7 +41,7 @@ export function operationStory(
     .get(id) as OperationStory['operation'] | undefined;
   if (operation === undefined) return null;
   const { invokedNs, completedNs } = operation;
-  // A node may have begun on it, and tell so, after its client gave up.
+  // A node may still process the operation after its client has timed out.
   const toNs = (completedNs ?? invokedNs) + (operation.outcome === 'ok' ? 0 : LASTS_NS_MAX);
   const events = eventsAbout(trace, id, invokedNs, toNs);
   const moments: StoryMoment[] = [];
@@ -53,7 +53,7 @@ export function operationStory(
   return { operation, moments, entries, missing: missingOf(operation, moments, entries) };
 }
 
-/** Everything that names the operation, in order. */
+/** Returns the events that refer to the operation, in order. */
 function eventsAbout(
   trace: TraceConnection,
   id: OperationId,
@@ -68,7 +68,7 @@ function eventsAbout(
         AND instr(body, ?) > 0 ${IN_ORDER} LIMIT ${MOMENTS_MAX}`,
     )
     .all(fromNs, toNs, named) as EventRow[];
-  // The words may stand elsewhere in the body, as a key or a value.
+  // The id may also appear elsewhere in a body, such as in a key or value.
   return rows.map(eventOf).filter((event) => {
     if (event.kind === 'append' || event.kind === 'accept')
       return event.entries?.some((entry) => entry.id === id) ?? false;
@@ -77,7 +77,10 @@ function eventsAbout(
   });
 }
 
-/** Retries may be appended anew by another leader; the sessions see to it that only one changes anything. */
+/**
+ * Returns the operation's log entries. Another leader may append a retry again, but client sessions ensure
+ * that only one entry takes effect.
+ */
 function entriesOf(trace: TraceConnection, id: OperationId, events: readonly TraceEvent[]): EntryStory[] {
   const stories: EntryStory[] = [];
   for (const event of events) {

@@ -11,12 +11,15 @@ import type { SlotRange } from './slots.ts';
 
 const ROWS_MAX = 50_000;
 
-/** While a trace grows: no operation lasts longer, the client gives up. Those without any end are looked for by themselves. */
+/**
+ * The assumed maximum duration of an operation in a live trace, after which the client times out. Operations
+ * that never completed are queried separately.
+ */
 const LASTS_NS_MAX = 120_000_000_000;
-/** How long the longest operation lasted, for traces that nobody writes any more. */
+/** Caches the duration of the longest operation for each finished trace. */
 const longestNs = new WeakMap<TraceConnection, Nanoseconds>();
 
-/** The index tells when both happened, so only those that touch are looked up. */
+/** The index contains both timestamps, so only overlapping rows are fetched. */
 const COMPLETED = `FROM operation INDEXED BY operation_by_completion
   WHERE completed_ns >= @from AND completed_ns <= @until AND invoked_ns < @to`;
 const NEVER_COMPLETED = `FROM operation INDEXED BY operation_by_completion
@@ -24,7 +27,7 @@ const NEVER_COMPLETED = `FROM operation INDEXED BY operation_by_completion
 export const OPERATION_COLUMNS = `id, client, call, op_key AS key, value, invoked_ns AS invokedNs, completed_ns AS completedNs, outcome,
   log_index AS "index", node, result, error`;
 
-/** The operations that touch the window, in order of invocation. */
+/** Implements the `operations` query: the operations that overlap the time range, in invocation order. */
 export function operations(
   trace: TraceConnection,
   params: QueryParams<'operations'>,
@@ -49,7 +52,10 @@ export function operations(
   return { operations: rows, total: rows.length < limit ? rows.length : count() };
 }
 
-/** How long after a window an operation may have ended that touches it. Asked for once: it takes a look at every operation. */
+/**
+ * Returns the longest duration of any operation, which limits how far past a range to search. It is cached,
+ * because it scans every operation.
+ */
 function lastingAtMost(trace: TraceConnection): Nanoseconds {
   if (trace.shared) return LASTS_NS_MAX;
   let longest = longestNs.get(trace);
@@ -66,7 +72,10 @@ function lastingAtMost(trace: TraceConnection): Nanoseconds {
   return longest;
 }
 
-/** So many operations are looked at one by one; of more the slots tell, and percentiles are within 2.2 %. */
+/**
+ * The maximum number of operations to read individually. Beyond that, the time slots are used, and
+ * percentiles are within 2.2%.
+ */
 const LOOKED_AT_MAX = 4_000;
 const INVOKED = 'FROM operation INDEXED BY operation_by_invocation WHERE invoked_ns >= ? AND invoked_ns < ?';
 

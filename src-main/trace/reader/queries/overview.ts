@@ -1,4 +1,4 @@
-/** What a trace says of its run as a whole. */
+/** Implements the queries about a run as a whole. */
 import { momentIn } from '../../model/told-command.ts';
 import { statSync } from 'node:fs';
 import type { EventId } from '../../model/events.ts';
@@ -91,7 +91,7 @@ function simulated(trace: TraceConnection): Pick<TraceInfo, 'simulated'> {
   return { simulated: typeof row.forMs === 'number' ? { forMs: row.forMs } : {} };
 }
 
-/** The last fork, where the run was forked more than once. */
+/** Returns the run's fork point, or the latest one if it was forked more than once. */
 function forkedFrom(trace: TraceConnection): ForkedFrom | null {
   const row = trace
     .statement(
@@ -105,7 +105,10 @@ function forkedFrom(trace: TraceConnection): ForkedFrom | null {
   return momentIn(JSON.parse(row ?? 'null')) ?? null;
 }
 
-/** From the densities: reading every message of a long run takes seconds. */
+/**
+ * Implements the `totals` query. It uses the density tables, because reading every message of a long run
+ * takes seconds.
+ */
 export function totals(trace: TraceConnection): TraceTotals {
   const sent = trace.statement('SELECT messages FROM run').pluck().get() as number;
   const delivered = sent - lostMessages(trace) - openMessages(trace);
@@ -137,7 +140,7 @@ function lostMessages(trace: TraceConnection): number {
     .get(WIDEST_NS) as number;
 }
 
-/** Still under way, or at their receiver's door. */
+/** Counts the messages that are still in flight or waiting at their receiver. */
 function openMessages(trace: TraceConnection): number {
   return trace
     .statement(
@@ -183,7 +186,7 @@ export function findings(trace: TraceConnection): { findings: FindingRow[] } {
   return { findings: rows.map(({ detail, ...row }) => ({ ...row, events: eventsIn(detail, row.event) })) };
 }
 
-/** Traces of earlier checks, and of others, name the event that shows it alone. */
+/** Returns a finding's events. Older and external traces record only the event that reveals it. */
 function eventsIn(detail: string | null, event: EventId | null): EventId[] {
   const { events } = (JSON.parse(detail ?? 'null') ?? {}) as { events?: unknown };
   const ids = Array.isArray(events) ? events.filter((id) => typeof id === 'string') : [];
@@ -194,7 +197,7 @@ function count(trace: TraceConnection, sql: string): number {
   return trace.statement(sql).pluck().get() as number;
 }
 
-/** The size of the trace with what its write-ahead log still holds. */
+/** Returns the size of the trace, including its write-ahead log. */
 function fileBytes(file: string): number {
   let bytes = 0;
   for (const name of [file, `${file}-wal`]) bytes += statSync(name, { throwIfNoEntry: false })?.size ?? 0;

@@ -1,4 +1,7 @@
-/** A ballot as it fills where nobody leads: it is for one slot, and over as soon as its proposer is outbid or its value chosen. */
+/**
+ * Computes the progress of a basic Paxos ballot. It covers one slot, and ends when the proposer is preempted
+ * or a value is chosen.
+ */
 import type { NodeId, Term } from '../../../consensus/replica.ts';
 import type { AnswerStage, BallotAnswers } from '../../model/ballot-answers.ts';
 import type { BallotRow } from '../../model/ballots.ts';
@@ -12,10 +15,10 @@ import { writeAfter } from './durable.ts';
 import { phaseOf } from './phases.ts';
 import { stateAt } from './state-at.ts';
 
-/** Answers may come in for so long after a ballot is over. */
+/** How long after the end of a ballot to keep looking for replies. */
 const LATE_NS = 5e9;
 
-/** Null where the node never began it. */
+/** Returns the ballot's progress at `atNs`, or null if the node never started it. */
 export function ownBallot(
   trace: TraceConnection,
   proposer: NodeId,
@@ -28,9 +31,9 @@ export function ownBallot(
   const { voters, prepare, accept } = ballotQuorums(trace, stateAt(trace, atNs));
   const { value, endedNs } = course;
   const hasProposed = value !== null && value.proposedNs <= atNs;
-  // Its proposer counts an answer only while it waits for it.
+  // The proposer counts a reply only while it is still waiting for replies.
   const promised = answersTo(trace, course, 'vote', atNs, value?.proposedNs ?? endedNs);
-  // Its own promise is written with its beginning.
+  // The proposer's own promise is written when the ballot starts.
   const ownNs = writeAfter(trace, begun, 0)?.atNs ?? Infinity;
   if (begun.atNs <= atNs)
     promised.set(
@@ -53,7 +56,10 @@ export function ownBallot(
 
 type Head = Pick<EventHead, 'source' | 'incarnation' | 'seq' | 'atNs'>;
 
-/** The nearest to the moment that is asked about; a number is used once. */
+/**
+ * Finds the event that started the ballot, searching outwards from `atNs`. Each ballot number is used only
+ * once.
+ */
 function beginning(
   trace: TraceConnection,
   proposer: NodeId,
@@ -116,7 +122,7 @@ function refusedBy(trace: TraceConnection, received: Received): NodeId[] {
   return receivedFrom(trace, received, 'Reject', RANK_ELECTION);
 }
 
-/** Nodes whose answers of a type have come in at the proposer. */
+/** Returns the nodes whose replies of the given type have reached the proposer. */
 function receivedFrom(
   trace: TraceConnection,
   { ballot, proposer, begunNs, toNs }: Received,

@@ -1,10 +1,14 @@
-/** The answers to a ballot in one of its phases, as they are listed. */
+/** Orders the replies in one phase of a ballot for display. */
 import type { NodeId } from '../../../consensus/replica.ts';
 import type { AnswerStage, BallotPhase } from '../../model/ballot-answers.ts';
 
 const ORDER: readonly AnswerStage[] = ['counted', 'given', 'refused', 'awaited'];
 
-/** @param stages in the order in which they came about */
+/**
+ * Builds a phase with one item per voter.
+ *
+ * @param stages The replies so far, in order of occurrence.
+ */
 export function phaseOf(
   needed: number,
   voters: readonly NodeId[],

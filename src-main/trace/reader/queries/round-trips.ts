@@ -1,16 +1,19 @@
-/** Round trips along causes: how many messages had to arrive one after the other before a client was answered. */
+/**
+ * Counts round trips by following causes: how many consecutive messages were needed before a client got its
+ * reply.
+ */
 import { eventKey } from '../../model/events.ts';
 import type { EventId, EventKind, Nanoseconds } from '../../model/events.ts';
 import type { TraceConnection } from '../connection.ts';
 
-/** So many writes are followed back, from stretches spread over the run: a standing leader treats them alike. */
+/** Writes are sampled from this many intervals across the run. A stable leader handles them all alike. */
 const STRETCHES = 20;
 const WRITES_A_STRETCH = 25;
-/** A stretch in which hardly anybody writes is not searched to its end. */
+/** The maximum number of replies to scan per interval, in case it has few writes. */
 const ANSWERS_A_STRETCH = 5_000;
-/** A trace from somebody else may hold a circle of causes. */
+/** Limits the length of a causal chain, because an untrusted trace may contain a cycle. */
 const CAUSES_MAX = 1_000;
-/** Events with which something begins: what came before led to something else. */
+/** The kinds of events that start a new activity. Their own causes belong to a different one. */
 const BEGINNINGS: ReadonlySet<EventKind> = new Set(['timer-fired', 'operator', 'invoke']);
 
 interface Cause {
@@ -18,7 +21,10 @@ interface Cause {
   readonly cause: EventId | null;
 }
 
-/** Between servers, of the median write, reads through the log among them; null where no client was answered. */
+/**
+ * Returns the median number of round trips between servers per write, including reads through the log.
+ * Returns null if no client got a reply.
+ */
 export function roundTrips(trace: TraceConnection, endNs: Nanoseconds): number | null {
   const messages = [...answeredWrites(trace, endNs).values()]
     .map((cause) => messagesBefore(trace, cause))
@@ -27,7 +33,7 @@ export function roundTrips(trace: TraceConnection, endNs: Nanoseconds): number |
   return median === undefined ? null : median / 2;
 }
 
-/** The causes of their answers, by the key of the answer. */
+/** Samples acknowledged writes. Returns the cause of each `answer` event, keyed by its row. */
 function answeredWrites(trace: TraceConnection, endNs: Nanoseconds): Map<number, EventId | null> {
   const answers = trace.statement(
     `SELECT key, cause FROM (

@@ -1,23 +1,31 @@
 /**
- * Looking for what passes a filter means reading all there is. It is done slice by slice, so that it ends in good time whatever the trace holds, and
- * whoever asked knows where to go on.
+ * Splits a search into slices. A filtered search may have to read the whole trace, so it stops at a time
+ * limit and tells the caller where to continue.
  */
 import type { Nanoseconds } from '../../model/events.ts';
 import type { TraceConnection } from '../connection.ts';
 
-/** Others wait meanwhile, and a reader of a trace from elsewhere is ended after three seconds of work (`cluster/reader-process.ts`). */
+/**
+ * The time limit of one search. Other queries wait meanwhile, and the reader of an external trace is killed
+ * after three seconds of work (see `cluster/reader-process.ts`).
+ */
 const SEARCH_MS_MAX = 1_000;
-/** Some hundredths of a second, where every event is put into words. */
+/** The number of events per slice. Describing them all takes a few tens of milliseconds. */
 const SLICE_EVENTS = 5_000;
 
 export interface Slice {
   readonly fromNs: Nanoseconds;
   readonly toNs: Nanoseconds;
-  /** What is left of the window begins here, or with the newest first ends here; undefined: this was the last of it. */
+  /**
+   * Where the rest of the range starts (or ends, when searching newest first). Undefined for the last slice.
+   */
   readonly goOnNs: Nanoseconds | undefined;
 }
 
-/** The stretches of a window one after the other, each with some thousand events, until all is looked at or the time is over. There is at least one. */
+/**
+ * Yields consecutive slices of a time range, until it is covered or the time limit is reached. There is
+ * always at least one.
+ */
 export function* slicesOf(
   trace: TraceConnection,
   { fromNs, toNs }: { readonly fromNs: Nanoseconds; readonly toNs: Nanoseconds },
@@ -33,7 +41,7 @@ export function* slicesOf(
   let left = { fromNs, toNs };
   do {
     const atNs = beyond.get(left.fromNs, left.toNs) as Nanoseconds | undefined;
-    // Events of one moment stay together.
+    // Events with the same timestamp stay in one slice.
     const goOnNs = atNs === undefined || newestFirst ? atNs : Math.max(atNs, left.fromNs + 1);
     if (goOnNs === undefined || goOnNs <= left.fromNs || goOnNs >= left.toNs) {
       yield { ...left, goOnNs: undefined };

@@ -1,4 +1,4 @@
-/** Which rows of the density tables answer for a window cut into buckets. */
+/** Selects the time slots in the density tables that cover a bucketed time range. */
 import type { Nanoseconds } from '../../model/events.ts';
 import { DENSITY_SLOTS_NS, lastingSlotNs } from '../../schema.ts';
 import type { TraceConnection } from '../connection.ts';
@@ -10,10 +10,13 @@ export interface Buckets {
   buckets: number;
 }
 
-/** Where slots do not fit exactly, a bucket holds at least so many, so that its edges lie about right. */
+/**
+ * The minimum number of slots per bucket when they do not align exactly, which keeps the error at bucket
+ * edges small.
+ */
 const SLOTS_A_BUCKET_MIN = 4;
 
-/** Slots of one width, from `first` up to, not including, `end`. */
+/** A range of time slots of one width, from `first` (inclusive) to `end` (exclusive). */
 export interface SlotRange {
   slotNs: Nanoseconds;
   first: number;
@@ -21,8 +24,8 @@ export interface SlotRange {
 }
 
 /**
- * The widest slots that serve: such as fit the buckets exactly, else such that a bucket holds several; a slot then counts where its middle
- * lies. Undefined where the buckets are too narrow for any.
+ * Selects the widest time slots that align with the buckets or, failing that, that fit several times into one
+ * bucket. Returns undefined if the buckets are too narrow for any slot width.
  */
 export function slotsFor(
   { fromNs, toNs, buckets }: Buckets,
@@ -35,13 +38,13 @@ export function slotsFor(
   return { slotNs, first: Math.round(fromNs / slotNs), end: Math.round(toNs / slotNs) };
 }
 
-/** Into which bucket a slot falls. */
+/** Returns the bucket that contains a slot's midpoint. */
 export function bucketOf(slot: number, slotNs: Nanoseconds, { fromNs, toNs, buckets }: Buckets): number {
   const at = Math.floor((((slot + 0.5) * slotNs - fromNs) / (toNs - fromNs)) * buckets);
   return Math.min(Math.max(at, 0), buckets - 1);
 }
 
-/** Whether something of the window was forgotten that slots of this width still tell. */
+/** True if part of the range was discarded and slots of this width still cover it. */
 export function isForgotten(
   trace: TraceConnection,
   { fromNs, toNs }: Pick<Buckets, 'fromNs' | 'toNs'>,
@@ -54,7 +57,7 @@ export function isForgotten(
   return stretch.get(toNs, fromNs) !== undefined;
 }
 
-/** Whether no more than `max` rows come of a selection; looks at no more than that. */
+/** True if a selection returns at most `max` rows. It stops counting beyond that. */
 export function isFew(
   trace: TraceConnection,
   selection: string,

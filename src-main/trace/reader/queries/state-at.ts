@@ -1,4 +1,4 @@
-/** The state of the cluster at a moment: the nearest keyframe and the events behind it. */
+/** Computes the cluster state at a point in time by replaying events from the nearest keyframe. */
 import type { NodeId } from '../../../consensus/replica.ts';
 import { isNode } from '../../model/events.ts';
 import type { Nanoseconds } from '../../model/events.ts';
@@ -7,7 +7,7 @@ import type { ClusterState } from '../../model/state.ts';
 import type { TraceConnection } from '../connection.ts';
 import { readKeyframe, readStateEvents } from '../rows.ts';
 
-/** After every event up to and including `atNs`. */
+/** Returns the cluster state after all events up to and including `atNs`. */
 export function stateAt(trace: TraceConnection, atNs: Nanoseconds): ClusterState {
   const keyframe = readKeyframe(trace.database, atNs);
   const state = keyframe?.state ?? initialState(nodesOf(trace));
@@ -17,12 +17,12 @@ export function stateAt(trace: TraceConnection, atNs: Nanoseconds): ClusterState
   return state;
 }
 
-/** The nodes with which the run began. */
+/** Returns the run's initial nodes. */
 export function nodesOf(trace: TraceConnection): NodeId[] {
   return JSON.parse(trace.statement('SELECT nodes FROM run').pluck().get() as string) as NodeId[];
 }
 
-/** The nodes with which the run began and those that came later. */
+/** Returns all nodes of the run, including those that joined later. */
 export function allNodes(trace: TraceConnection): NodeId[] {
   const nodes = new Set(nodesOf(trace));
   const started = trace
@@ -39,7 +39,7 @@ export function allNodes(trace: TraceConnection): NodeId[] {
   return [...nodes].sort(byNumber);
 }
 
-/** When the newest event happened. */
+/** Returns the time of the latest event. */
 export function endNs(trace: TraceConnection): Nanoseconds {
   return trace.statement('SELECT duration_ns FROM run').pluck().get() as number;
 }

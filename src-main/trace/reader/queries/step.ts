@@ -1,4 +1,4 @@
-/** The nearest moment of a kind before or after the cursor. */
+/** Implements the `step` query: finds the nearest item of a kind before or after the cursor. */
 import type { EventId, EventKind, Nanoseconds } from '../../model/events.ts';
 import { nobodyLeads } from '../../model/protocols.ts';
 import type { EventFilter, MetStep, QueryAnswer, QueryParams } from '../../model/queries.ts';
@@ -48,7 +48,7 @@ function stepEvents(
   return nearest === undefined ? null : metStep(trace, nearest);
 }
 
-/** In a trace that records no faults, exits and restarts of processes take their place. */
+/** If a trace records no faults, stepping uses process exits and restarts instead. */
 const FATES: readonly Selection[] = [
   { index: 'event_by_kind', where: " AND kind = 'process-exited'", values: [] },
   { index: 'event_by_kind', where: " AND kind = 'node-started' AND incarnation > 1", values: [] },
@@ -62,7 +62,7 @@ function stepFaults(trace: TraceConnection, params: QueryParams<'step'>): QueryA
   return nearest === undefined ? null : metStep(trace, nearest);
 }
 
-/** The nearest of the rows that were looked for kind by kind. */
+/** Picks the nearest row among the results for each kind. */
 function nearestOf(found: readonly (EventRow | undefined)[], forward: boolean): EventRow | undefined {
   let nearest: EventRow | undefined;
   for (const row of found)
@@ -92,7 +92,10 @@ function neighbourOf(
     .get(...bounds, ...values) as EventRow | undefined;
 }
 
-/** What passes a filter may be rare: slice by slice from the cursor on, as far as it comes. An empty text is in every event. */
+/**
+ * Searches slice by slice from the cursor until the time limit, because matches may be rare. An empty text
+ * matches every event.
+ */
 function search(
   trace: TraceConnection,
   { atNs, id, direction }: QueryParams<'step'>,
@@ -104,7 +107,7 @@ function search(
   const from = parts && { ...parts, at_ns: atNs };
   const isBeyond = (row: EventRow): boolean =>
     from === undefined || (forward ? isBefore(from, row) : isBefore(row, from));
-  // At the cursor's own moment only what stands beyond the event that it is at counts.
+  // At the cursor's own timestamp, only events beyond the current one count.
   const window = forward
     ? { fromNs: from ? atNs : atNs + 1, toNs: Number.MAX_SAFE_INTEGER }
     : { fromNs: 0, toNs: from ? atNs + 1 : atNs };
@@ -119,7 +122,7 @@ function search(
     if (nearest !== undefined) return metStep(trace, nearest);
     goOnNs = slice.goOnNs;
   }
-  // The moment that is asked from is not looked at again.
+  // The next query excludes its start time, so adjust for that.
   return goOnNs === undefined ? null : { goOnNs: forward ? goOnNs - 1 : goOnNs };
 }
 
@@ -130,7 +133,7 @@ function metStep(trace: TraceConnection, row: EventRow): MetStep {
 
 type Place = Pick<EventRow, 'at_ns' | 'source' | 'incarnation' | 'seq'>;
 
-/** Whether an event stands before another in the order of a trace. */
+/** True if `a` comes before `b` in trace order. */
 function isBefore(a: Place, b: Place): boolean {
   const order =
     a.at_ns - b.at_ns || compare(a.source, b.source) || a.incarnation - b.incarnation || a.seq - b.seq;
@@ -141,7 +144,7 @@ function compare(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-/** By the rows of the elections, which are few, whatever the trace holds. */
+/** Steps to the nearest election. It uses the `election` table, which is small even in a long trace. */
 function stepElections(trace: TraceConnection, { atNs, direction }: QueryParams<'step'>): MetStep | null {
   const forward = direction === 'next';
   const event = trace
@@ -160,7 +163,7 @@ const ENDS_OF_BALLOTS: Selection = {
   values: [],
 };
 
-/** To the end of a ballot, where nobody leads. */
+/** Steps to the nearest end of a basic Paxos ballot. */
 function stepBallots(trace: TraceConnection, params: QueryParams<'step'>): MetStep | null {
   const row = neighbourOf(trace, params, ENDS_OF_BALLOTS);
   const event = row && eventOf(row);
@@ -168,7 +171,10 @@ function stepBallots(trace: TraceConnection, params: QueryParams<'step'>): MetSt
   return { ...metStep(trace, row), ballot: event.ballot };
 }
 
-/** To the first event of a term: the one by which somebody entered it first. Only changes of term are read, and from the cursor on. */
+/**
+ * Steps to the nearest event in which a node was the first to enter a term. It reads only term changes,
+ * starting at the cursor.
+ */
 function stepTerms(trace: TraceConnection, { atNs, direction }: QueryParams<'step'>): MetStep | null {
   const forward = direction === 'next';
   const rows = trace.database

@@ -1,10 +1,15 @@
-/** Syncs a command, from stretches spread over the run: one query must end in good time however long the run was. */
+/**
+ * Estimates fsyncs per command from intervals sampled across the run, so that the query stays fast for any
+ * run length.
+ */
 import type { Nanoseconds } from '../../model/events.ts';
 import type { TraceConnection } from '../connection.ts';
 import type { CommandsDone } from './commands.ts';
 
 const STRETCHES = 20;
-/** A run with fewer writes is covered without a hole, and its figure is exact. */
+/**
+ * The maximum number of writes per interval. A run with fewer is covered completely, and its result is exact.
+ */
 const WRITES_A_STRETCH = 2_500;
 
 interface Stretch {
@@ -13,8 +18,8 @@ interface Stretch {
 }
 
 /**
- * Writes for each command done meanwhile. Under a leader, one that saved a vote or a promise alone is no cost of a command; where nobody leads, every
- * command needs promises of its own.
+ * Returns the number of fsyncs per command. With a leader, a write that stores only a vote or promise does
+ * not count. In basic Paxos it does, because every command needs its own promises.
  */
 export function syncsACommand(
   trace: TraceConnection,
@@ -41,7 +46,10 @@ export function syncsACommand(
   return done > 0 ? syncs / done : null;
 }
 
-/** Neighbours that touch are one stretch: what a write saved may have been said before their border. */
+/**
+ * Returns the intervals to sample. Adjacent ones are merged, because the event that a write stores may
+ * precede the boundary.
+ */
 function stretchesUpTo(trace: TraceConnection, endNs: Nanoseconds): Stretch[] {
   const beyond = trace
     .statement(

@@ -1,17 +1,21 @@
-/** What a new leader proposes before anything that clients ask of it. */
+/** Finds the slots that a new leader fills before it serves any client request. */
 import type { SlotSpan, TakenUp } from '../../model/ballot-answers.ts';
 import { eventKey, type EventId } from '../../model/events.ts';
 import type { TraceConnection } from '../connection.ts';
 
 interface Proposed extends SlotSpan {
   readonly step: number;
-  /** Begun in an earlier ballot. */
+  /** 1 if the value comes from an earlier ballot. */
   readonly again: 0 | 1;
-  /** Positions of those that no client asked for, as JSON. */
+  /** The offsets of the no-op entries, as a JSON array. */
   readonly noOps: string;
 }
 
-/** @param elected the event by which it became leader: it proposes all of this in the same turn, so only that is read */
+/**
+ * Returns the slots that a new leader re-proposed or filled with no-ops.
+ *
+ * @param elected The event in which it became leader. It fills all these slots in that same turn.
+ */
 export function takenUp(trace: TraceConnection, elected: EventId): TakenUp {
   const turn = trace.statement(
     `SELECT step, body ->> '$.first' AS first, body ->> '$.last' AS last,
@@ -33,7 +37,7 @@ export function takenUp(trace: TraceConnection, elected: EventId): TakenUp {
   return taken;
 }
 
-/** Adds slots that stand in their order; neighbours become one span. */
+/** Appends a span of slots, merging it with the previous one if they are adjacent. */
 function add(spans: SlotSpan[], { first, last }: SlotSpan): void {
   const before = spans.at(-1);
   if (before?.last === first - 1) before.last = last;

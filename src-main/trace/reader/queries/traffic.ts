@@ -1,4 +1,7 @@
-/** Messages as a drawing can tell them apart: each by itself where they are few, links by columns where they are many. */
+/**
+ * Implements the `traffic` query: individual messages if there are few, and otherwise counts per link and
+ * bucket.
+ */
 import { inColumns } from '../../model/columns.ts';
 import type { Nanoseconds } from '../../model/events.ts';
 import type { QueryAnswer, QueryParams } from '../../model/queries.ts';
@@ -17,13 +20,16 @@ const CLASSES: readonly { rank: number; class: MessageClass }[] = [
   { rank: RANK_HEARTBEAT, class: 'heartbeats' },
 ];
 
-/** A class that is too crowded to be drawn one by one has about so many looked at, spread evenly; each then stands for several. */
+/** The approximate sample size for a class with too many messages to draw individually. */
 const LOOKED_AT_MAX = 20_000;
-/** Numbers that a key is spread over, so that neighbours fall far apart: a leader sends to its followers in turn. */
+/**
+ * Row keys are hashed into this range for sampling. Taking every Nth row would be biased, because a leader
+ * sends to its followers in turn.
+ */
 const SPREAD = 65_536;
 const SPREAD_BY = 40_503;
 
-/** A message's link as `from>to`, when it was sent, and 1 where it never came. */
+/** The columns to read: the link as `from>to`, the send time, and 1 if the message was never delivered. */
 const PASSAGE = [
   valuesOf("sender || '>' || receiver"),
   valuesOf('sent_ns'),
@@ -55,16 +61,16 @@ export function traffic(trace: TraceConnection, params: QueryParams<'traffic'>):
   return { rows: inColumns(rows.map(messageOf)), crowded, haze };
 }
 
-/** The widest slots of the density table that a bucket is made of. */
+/** Returns the widest time slot that divides a bucket evenly. */
 function slotFor(widthNs: number): number | undefined {
   return COARSE_SLOTS_NS.findLast((slotNs) => widthNs >= slotNs && widthNs % slotNs === 0);
 }
 
-/** Place of a class in the counts of a slot; behind the classes stand those that never came. */
+/** The index of each class in a slot's counts. The count of undelivered messages comes last. */
 const COUNTED: Record<MessageClass, number> = { elections: 0, entries: 1, heartbeats: 2 };
 const COUNTED_LOST = 3;
 
-/** What the recorder counted on each link, slot by slot. What was lost is told with the first of the classes. */
+/** Reads the recorder's counts per link and time slot. Lost messages are reported with the first class. */
 function countedLinks(
   trace: TraceConnection,
   classes: readonly MessageClass[],
@@ -97,7 +103,7 @@ function countedLinks(
   return ofClass.flatMap((tallies, at) => hazeLinks(tallies, classes[at] ?? 'entries'));
 }
 
-/** How many copies of a rank touch the window, but no more than `most`: beyond that it does not matter. */
+/** Counts the messages of a rank that overlap the range, stopping at `most`. */
 function countUpTo(
   trace: TraceConnection,
   rank: number,
@@ -147,7 +153,7 @@ function hazeOf(
   return hazeLinks(tallies, of);
 }
 
-/** How many messages of one class went over each link (`from>to`) in each bucket, and where some were lost. */
+/** For each link (`from>to`), the number of messages of one class per bucket, and the buckets with losses. */
 type LinkTallies = Map<string, { counts: Uint32Array; lost: Set<number> }>;
 
 function addTo(
@@ -174,7 +180,7 @@ function hazeLinks(tallies: LinkTallies, of: MessageClass): HazeLink[] {
   });
 }
 
-/** As `HazeLink.counts` has them. */
+/** Run-length encodes the empty buckets, as described in `HazeLink.counts`. */
 function inRuns(counts: Uint32Array): number[] {
   const runs: number[] = [];
   let empty = 0;
