@@ -104,10 +104,10 @@ function missingOf(
   const answers = moments.filter(({ stage }) => stage === 'answered').length;
   if (attempts !== null && attempts > requests)
     lack(`${attempts - requests} of ${attempts} attempts never reached a node`);
-  else if (requests === 0) lack('no node was asked');
+  else if (requests === 0) lack('no node received the request');
   if (requests > answers) lack(`${requests - answers} of ${requests} requests were never answered`);
   if (outcome === 'open') lack('the client was still waiting when the recording ended');
   if (outcome === 'unknown')
-    lack(`its client did not learn the outcome${error === null ? '' : `: ${error}`}`);
+    lack(`the client never learned the outcome${error === null ? '' : `: ${error}`}`);
   return [...missing, ...entries.flatMap((entry) => entry.missing)];
 }
