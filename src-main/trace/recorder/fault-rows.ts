@@ -1,4 +1,4 @@
-/** Keeps the `fault` table. */
+/** Maintains the `fault` table. */
 import { eventId } from '../model/events.ts';
 import type { TraceEvent } from '../model/events.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';

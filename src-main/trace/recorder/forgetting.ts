@@ -1,6 +1,7 @@
 /**
- * Keeps of a long run only windows around findings, and the newest stretch, in which some may still show. What went before is forgotten but
- * for its course: who led, what was broken, who took part, and the densities that a zoomed-out drawing needs.
+ * Applies the retention policy of a long run. It keeps the time windows around findings, and the latest
+ * period, in which findings may still appear. For everything else it keeps only leaders, faults, membership
+ * and the density counts that a zoomed-out drawing needs.
  */
 import type { EventKind, Nanoseconds } from '../model/events.ts';
 import type { NewFinding } from '../model/rows.ts';
@@ -10,7 +11,10 @@ import { forgottenToNs } from '../reader/forgotten.ts';
 import { DENSITY_SLOTS_NS, lastingSlotNs, MESSAGE_SPANS_NS } from '../schema.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
 
-/** Events of these kinds stay: they are few, and lanes, elections and faults are made of them. */
+/**
+ * The kinds of events that are never discarded. They are infrequent, and lanes, elections and faults are
+ * built from them.
+ */
 const LASTING_KINDS: readonly EventKind[] = [
   ...(['run-started', 'run-stopped', 'inherited', 'gap', 'forgotten', 'verdict'] as const),
   ...(['process-spawned', 'process-ready', 'process-exited', 'process-paused', 'process-resumed'] as const),
@@ -19,9 +23,11 @@ const LASTING_KINDS: readonly EventKind[] = [
   ...(['role', 'term', 'vote', 'tally', 'lease', 'configuration', 'transfer'] as const),
 ];
 const SLOT_TABLES = ['density', 'log_density', 'operation_density', 'link_density', 'mark'];
-/** One state of the cluster stays in each stretch of this length. */
+/** In discarded ranges, one keyframe is kept per interval of this length. */
 const LASTING_KEYFRAME_NS = 10_000_000_000;
-/** Little by little, so that recording never waits for long. */
+/**
+ * Discarding is split into this many steps per retention period, so that it never blocks recording for long.
+ */
 const STEPS_A_STRETCH = 16;
 
 export class Forgetting {
@@ -32,16 +38,23 @@ export class Forgetting {
   readonly #keyframeBefore: SqliteStatement;
   readonly #erasures: readonly SqliteStatement[];
   readonly #slotErasures: readonly SqliteStatement[];
-  /** Slots of at least this width are still there in all that was forgotten. */
+  /** The narrowest time slots that are still kept for discarded ranges. */
   #slotNs = 0;
   #windows: Stretch[] = [];
-  /** Whatever happened before has been looked at. */
+  /** Everything before this time has been either discarded or kept for good. */
   #doneNs: Nanoseconds;
-  /** Up to when it was tried; of a quiet run keyframes are rare, and nothing can go before the next one. */
+  /**
+   * The end of the last attempt to discard. A quiet run has few keyframes, and nothing can be discarded until
+   * the next one.
+   */
   #triedNs = 0;
   #last: Stretch | undefined;
 
-  /** Takes up what an earlier recorder of the same file forgot and found. @param nextSeq numbers an event of the recorder's own */
+  /**
+   * Resumes from the discarded ranges and findings that an earlier recorder wrote to the same file.
+   *
+   * @param nextSeq Returns the sequence number for the recorder's next event.
+   */
   constructor(database: SqliteDatabase, kept: WindowsKept, nextSeq: () => number) {
     this.#database = database;
     this.#kept = kept;
@@ -60,12 +73,17 @@ export class Forgetting {
       this.#keepAround(atNs, (JSON.parse(detail) as { events: string[] }).events);
   }
 
-  /** What happened around them stays, from the first event that shows each, as long as there is room for more windows. */
+  /**
+   * Keeps a time window around each finding, starting before its first event, as long as the total stays
+   * within the limit.
+   */
   keep(findings: readonly NewFinding[]): void {
     for (const { atNs, events } of findings) this.#keepAround(atNs, events);
   }
 
-  /** Up to when it is time to forget; undefined while there is little. */
+  /**
+   * Returns the time up to which events should be discarded now, or undefined if too little has accumulated.
+   */
   due(newestNs: Nanoseconds): Nanoseconds | undefined {
     const stretchNs = this.#kept.newestMs * 1e6;
     const untilNs = newestNs - stretchNs;
@@ -73,12 +91,12 @@ export class Forgetting {
     return sinceNs < stretchNs / STEPS_A_STRETCH ? undefined : untilNs;
   }
 
-  /** All but the windows. */
+  /** Discards the events before `untilNs`, except those in kept windows. */
   forget(untilNs: Nanoseconds): void {
     this.#triedNs = untilNs;
     this.#widenSlots(untilNs);
     for (const { fromNs, toNs } of between(this.#windows, { fromNs: this.#doneNs, toNs: untilNs })) {
-      // What stays begins with a keyframe, from which its states are folded.
+      // A kept range must start with a keyframe, from which its states can be replayed.
       const endNs = (this.#keyframeBefore.get(toNs) as Nanoseconds | null) ?? 0;
       if (endNs > fromNs) this.#erase({ fromNs, toNs: endNs });
       this.#doneNs = toNs === untilNs ? Math.max(fromNs, endNs) : toNs;
@@ -120,7 +138,7 @@ export class Forgetting {
       .all() as Stretch[];
   }
 
-  /** The longer the run, the fewer slots a second are needed to see it whole. */
+  /** Drops finer time slots as the run grows, because a longer run can be drawn from coarser ones. */
   #widenSlots(runNs: Nanoseconds): void {
     const slotNs = lastingSlotNs(runNs);
     if (slotNs <= this.#slotNs) return;
@@ -136,7 +154,10 @@ export class Forgetting {
     }
   }
 
-  /** One event a stretch, which grows with it. */
+  /**
+   * Records a discarded range as one `forgotten` event, extending the previous one if the ranges are
+   * adjacent.
+   */
   #tell({ fromNs, toNs }: Stretch, goesOn: boolean): void {
     const body = JSON.stringify({ kind: 'forgotten', fromNs, toNs });
     if (goesOn)
@@ -154,7 +175,8 @@ export class Forgetting {
 }
 
 /**
- * Forgets what happened from `@fromNs` up to `@toNs`. What lasted stays where it touches a window: `@sinceNs` is when the last one before ended.
+ * Returns the statements that discard data from `@fromNs` to `@toNs`. Rows that overlap a kept window remain;
+ * `@sinceNs` is the end of the previous window.
  */
 function erasures(): string[] {
   const lasting = LASTING_KINDS.map((kind) => `'${kind}'`).join(', ');

@@ -1,4 +1,4 @@
-/** What a source numbered and nobody can read any more is told by events of the recorder's own. */
+/** Creates `gap` events for the events that a source numbered but that can no longer be read. */
 import type { Nanoseconds, TraceEvent } from '../model/events.ts';
 import { spoolFileName } from '../trace-messages.ts';
 import type { SpooledEvent } from '../spool/reader.ts';
@@ -14,15 +14,18 @@ interface GapsKnown {
 }
 
 export class Gaps {
-  /** In this trace as a whole. */
+  /** The total number of gaps in the trace. */
   count: number;
-  /** Number of the recorder's newest event. */
+  /** The sequence number of the recorder's latest event. */
   seq: number;
-  /** Incarnation, by the name of its first spool file -> time of its newest event recorded. */
+  /** The time of each incarnation's latest recorded event, keyed by the name of its first spool file. */
   readonly #lastNs: Map<string, Nanoseconds>;
   readonly #spooled: boolean;
 
-  /** What an earlier recorder of the same file came to. `spooled`: the spools tell themselves what is missing from them. */
+  /**
+   * Resumes from an earlier recorder's state. `spooled` means that the spools already contain their own `gap`
+   * events.
+   */
   constructor({ count = 0, seq = 0, lastNs = new Map(), spooled = false }: GapsKnown = {}) {
     this.count = count;
     this.seq = seq;
@@ -30,7 +33,10 @@ export class Gaps {
     this.#spooled = spooled;
   }
 
-  /** The gap right before an event of this batch; it stands at the time of its source's event before that. */
+  /**
+   * Returns the gap just before an event, if there is one. It has the timestamp of the source's previous
+   * event.
+   */
   before(
     { source, incarnation, seq, missing }: SpooledEvent,
     batch: readonly SpooledEvent[],
@@ -43,7 +49,7 @@ export class Gaps {
     return this.#gap(source, incarnation, seq - missing, seq - 1, atNs);
   }
 
-  /** Gaps behind the last events that can be read. */
+  /** Returns the gaps after the last readable event of each damaged spool. */
   atEnds(ends: readonly DamagedEnd[]): GapEvent[] {
     return ends.map(({ source, incarnation, nextSeq }) => {
       const atNs = this.#lastNs.get(spoolFileName(source, incarnation)) ?? 0;
@@ -51,19 +57,19 @@ export class Gaps {
     });
   }
 
-  /** For another event of the recorder's own. */
+  /** Allocates a sequence number for another of the recorder's own events. */
   nextSeq(): number {
     return ++this.seq;
   }
 
-  /** An event was read that may itself be a gap, as an earlier recorder found it. */
+  /** Counts a spooled `gap` event that an earlier recorder created. */
   read({ kind, seq }: TraceEvent): void {
     if (kind !== 'gap' || !this.#spooled) return;
     this.count++;
     if (seq > this.seq) this.seq = seq;
   }
 
-  /** So far the spools have been recorded. */
+  /** Notes how far a spool has been recorded. */
   passed({ source, incarnation, atNs }: SpoolProgress): void {
     this.#lastNs.set(spoolFileName(source, incarnation), atNs);
   }
@@ -86,7 +92,7 @@ export class Gaps {
   }
 }
 
-/** The payload of its row. */
+/** Serializes a gap's payload for the `event` table. */
 export function gapJson({ kind, of, ofIncarnation, fromSeq, toSeq }: GapEvent): string {
   return JSON.stringify({ kind, of, ofIncarnation, fromSeq, toSeq });
 }

@@ -1,4 +1,7 @@
-/** The rows that each gather several events: messages, operations, log entries, faults, and how many there were of what in which slot. */
+/**
+ * Maintains the tables whose rows combine several events: messages, operations, log entries, faults and
+ * density counts.
+ */
 import { eventId } from '../model/events.ts';
 import type { Nanoseconds, TraceEvent } from '../model/events.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
@@ -16,7 +19,7 @@ export class GatheredRows {
   readonly #entries: LogEntries;
   readonly #faults: FaultRows;
 
-  /** @param counted what is in the trace already */
+  /** @param counted The number of messages and operations already in the trace. */
   constructor(database: SqliteDatabase, counted: { messages: number; operations: number }) {
     this.#density = new Density(database);
     this.messages = new MessageCopies(database, this.#density);
@@ -27,7 +30,7 @@ export class GatheredRows {
     this.#faults = new FaultRows(database);
   }
 
-  /** Returns the copy's row where a message was sent. */
+  /** Processes an event. For a `send` event, returns the message's row. */
   feed(event: TraceEvent): MessageCopy | undefined {
     this.#density.count(event.kind, event.atNs);
     switch (event.kind) {
@@ -98,7 +101,7 @@ export class GatheredRows {
     return undefined;
   }
 
-  /** @param newestNs how far the recording has come */
+  /** @param newestNs The time of the latest recorded event. */
   flush(newestNs: Nanoseconds): void {
     this.messages.flush(newestNs);
     this.operations.flush();

@@ -1,4 +1,7 @@
-/** Folds the state as events are recorded and stores it every so often, so that any moment can be reached by a short fold. */
+/**
+ * Tracks the cluster state during recording and stores it periodically, so that any time can be reached by
+ * replaying a few events.
+ */
 import type { NodeId } from '../../consensus/replica.ts';
 import type { Nanoseconds, TraceEvent } from '../model/events.ts';
 import { STATE_KINDS, initialState, reduce } from '../model/reducer.ts';
@@ -9,13 +12,15 @@ import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
 import { PacedWork } from './paced-work.ts';
 import { compareEvents } from './spool-folder.ts';
 
-/** Between two keyframes: events that change the state, and events altogether. */
+/**
+ * The maximum number of state-changing events between two keyframes. `EVENTS_MAX` limits events of all kinds.
+ */
 const STATE_EVENTS_MAX = 2_000;
 const EVENTS_MAX = 10_000;
 
 type Position = Pick<TraceEvent, 'atNs' | 'source' | 'incarnation' | 'seq'>;
 
-/** Before the first event: no source is called so. */
+/** A position before the first event. No source has an empty name. */
 const START: Position = { atNs: 0, source: '', incarnation: 0, seq: 0 };
 
 export class Keyframes {
@@ -23,7 +28,7 @@ export class Keyframes {
   #last: Position;
   #stateEvents = 0;
   #events = 0;
-  /** An event came after others that it should have preceded: the state is to be folded anew. */
+  /** True if an event arrived out of order, so the state must be recomputed. */
   #stale = false;
   readonly #folding = new PacedWork(() => this.#fold());
   readonly #isMade: boolean;
@@ -34,9 +39,11 @@ export class Keyframes {
   readonly #removeFrom: SqliteStatement;
 
   /**
-   * Takes up the state where an earlier recorder of the same file left it.
-   * @param isMade nobody sees the trace before it is whole: events are not read before that, and what came late has its effect then
-   * @param beforeReading writes the events that still wait to be inserted with others
+   * Resumes from the state that an earlier recorder left in the same file.
+   *
+   * @param isMade True if the trace is built offline. Recomputing after out-of-order events is then deferred
+   *   until the end.
+   * @param beforeReading Flushes the events that are still waiting to be inserted.
    */
   constructor(
     database: SqliteDatabase,
@@ -57,7 +64,7 @@ export class Keyframes {
     this.#folding.run();
   }
 
-  /** The state after everything recorded. */
+  /** The state after all recorded events. */
   get state(): ClusterState {
     if (this.#stale && this.#folding.due) this.#folding.run();
     return this.#state;
@@ -83,7 +90,7 @@ export class Keyframes {
     this.#events = 0;
   }
 
-  /** Before the trace is closed. */
+  /** Applies any pending recomputation before the trace is closed. */
   finish(): void {
     if (this.#stale) this.#folding.run();
   }
@@ -91,13 +98,13 @@ export class Keyframes {
   #late(event: TraceEvent): void {
     const { atNs, source, incarnation, seq } = event;
     reduce(this.#state, event);
-    // What would be folded anew is not there any more.
+    // The events needed to recompute the state have been discarded.
     if (!this.#isMade && atNs < forgottenToNs(this.#database)) return;
     this.#removeFrom.run(atNs, source, incarnation, seq);
     this.#stale = true;
   }
 
-  /** From the newest keyframe through everything recorded since; that may be long, and then gets keyframes of its own. */
+  /** Recomputes the state from the latest keyframe, adding new keyframes if many events follow it. */
   #fold(): void {
     this.#beforeReading();
     const keyframe = readKeyframe(this.#database, Number.MAX_SAFE_INTEGER);

@@ -1,4 +1,4 @@
-/** Keeps the `lane` table: stretches of each node's life with one status, role, term and lease. */
+/** Maintains the `lane` table: the periods in which a node's status, role, term and lease did not change. */
 import type { NodeId } from '../../consensus/replica.ts';
 import type { EventKind, Nanoseconds, TraceEvent } from '../model/events.ts';
 import { nobodyLeads } from '../model/protocols.ts';
@@ -10,7 +10,7 @@ import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
 import { PacedWork } from './paced-work.ts';
 import { compareEvents } from './spool-folder.ts';
 
-/** The kinds that can change a node's status, role, term or lease. */
+/** The kinds of events that can change a node's status, role, term or lease. */
 const LANE_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
   'run-started',
   'process-spawned',
@@ -38,19 +38,19 @@ interface Stretch {
 export class Lanes {
   readonly #database: SqliteDatabase;
   readonly #nodes: NodeId[];
-  /** Where nobody leads, ballots come and go with every command, and lanes tell only how the processes fared. */
+  /** False for basic Paxos, where ballots change with every command, so lanes do not track them. */
   readonly #hasTerms: boolean;
   readonly #write: SqliteStatement;
   #state: ClusterState;
   #last: TraceEvent | undefined;
-  /** An event came after others that it should have preceded. */
+  /** True if an event arrived out of order. */
   #stale = false;
   readonly #making = new PacedWork(() => this.#makeAnew());
   readonly #current = new Map<NodeId, Stretch>();
   readonly #changed = new Set<Stretch>();
   readonly #ended: (Stretch & { toNs: Nanoseconds })[] = [];
 
-  /** Takes up what an earlier recorder of the same file has recorded. */
+  /** Resumes from the events that an earlier recorder wrote to the same file. */
   constructor(database: SqliteDatabase) {
     this.#database = database;
     this.#nodes = JSON.parse(database.prepare('SELECT nodes FROM run').pluck().get() as string) as NodeId[];
@@ -75,13 +75,13 @@ export class Lanes {
     this.#writeChanges();
   }
 
-  /** All of it, from the recorded events. */
+  /** Rebuilds the whole table from the recorded events. */
   rewrite(): void {
     this.#making.run();
     this.#writeChanges();
   }
 
-  /** Before the trace is closed. */
+  /** Writes the final rows before the trace is closed. */
   finish(): void {
     if (this.#stale) this.#making.run();
     this.#writeChanges();
@@ -110,7 +110,7 @@ export class Lanes {
     this.#changed.add(next);
     if (current === undefined) return;
     this.#changed.delete(current);
-    // Changes of one moment leave nothing between them: the next row takes this one's place.
+    // If several changes have the same timestamp, the last row replaces the others.
     if (current.fromNs < atNs) this.#ended.push({ ...current, toNs: atNs });
   }
 

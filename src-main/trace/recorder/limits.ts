@@ -1,12 +1,15 @@
-/** How large a trace may grow: nothing is dropped, so at a limit the run has to end. */
+/** Enforces the size limits of a trace. Events are never dropped, so reaching a limit ends the run. */
 import { statSync, statfsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { shortSizeText } from '../model/amounts.ts';
 import type { TraceLimits } from '../trace-messages.ts';
 
-/** Below this a run does not fill the disk any further; closing needs some of it. */
+/** The default free space to leave on the disk. Closing the trace needs some of it. */
 export const FREE_BYTES_MIN = 256e6;
-/** Looking at the disk takes a system call; a busy cluster writes some megabytes in between. */
+/**
+ * How often the limits are checked. Each check is a system call, and a busy cluster writes only a few
+ * megabytes in between.
+ */
 const LOOK_MS = 1_000;
 
 export class Limits {
@@ -17,7 +20,7 @@ export class Limits {
   #lookedMs = -Infinity;
   #reached: string | undefined;
 
-  /** @param freeBytes of the disk that a folder lies on */
+  /** @param freeBytes Returns the free space on the disk that contains a folder. */
   constructor(
     file: string,
     { traceBytesMax = Infinity, freeBytesMin = FREE_BYTES_MIN }: TraceLimits,
@@ -29,7 +32,10 @@ export class Limits {
     this.#freeBytes = freeBytes;
   }
 
-  /** Which limit has been reached, in a sentence; undefined while none has. Once it has, it stays so. */
+  /**
+   * Returns a description of the limit that was reached, or undefined if none was. Once reached, a limit
+   * stays reached.
+   */
   reached(nowMs: number = performance.now()): string | undefined {
     if (this.#reached !== undefined || nowMs - this.#lookedMs < LOOK_MS) return this.#reached;
     this.#lookedMs = nowMs;
@@ -48,7 +54,7 @@ export class Limits {
   }
 }
 
-/** The size of the trace with what its write-ahead log still holds. */
+/** Returns the size of the trace, including its write-ahead log. */
 export function traceBytes(file: string): number {
   let bytes = 0;
   for (const name of [file, `${file}-wal`]) bytes += statSync(name, { throwIfNoEntry: false })?.size ?? 0;

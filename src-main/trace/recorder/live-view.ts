@@ -1,4 +1,7 @@
-/** Folds what a live window shows beside the cluster's state: rates, votes, notable events, operations. */
+/**
+ * Tracks what the live UI shows in addition to the cluster state: message rates, votes, notable events and
+ * operations.
+ */
 import { toldCommand } from '../model/told-command.ts';
 import type { EventId, Nanoseconds, TraceEvent } from '../model/events.ts';
 import { eventId } from '../model/events.ts';
@@ -18,7 +21,9 @@ const RATE_SLOTS = 10;
 const VOTES_NS = 2_000_000_000;
 const VOTES_MAX = 200;
 const NOTABLE_MAX = 50;
-/** Of those, so that a long duel drives nothing else out. */
+/**
+ * At most this many notable events may be ballots, so that a long livelock does not push out everything else.
+ */
 const BALLOTS_MAX = 10;
 const WAITS_MAX = 20;
 const BUCKET_NS = 250_000_000;
@@ -31,24 +36,27 @@ interface Bucket {
   failed: number;
   unknown: number;
   latenciesNs: number[];
-  /** Kept until the bucket changes: sorting half a minute of latencies for each snapshot takes from the cluster that is shown. */
+  /**
+   * Cached until the bucket changes, because sorting 30 s of latencies for every snapshot would take CPU time
+   * from the cluster.
+   */
   summary: OperationBucket | undefined;
 }
 
 export class LiveView implements RecordingListener {
   readonly #protocol: string;
-  /** Directed link -> slot of 100 ms -> deliveries. */
+  /** The number of deliveries on each directed link, per 100 ms slot. */
   readonly #links = new Map<string, { from: string; to: string; slots: Map<number, number> }>();
   #votes: MessageCopy[] = [];
   #notable: EventDetail[] = [];
   #acknowledged = 0;
-  /** With how many operations had been acknowledged by then. */
+  /** Recent `wait` events, each with the number of operations acknowledged before it. */
   #waits: LiveSnapshot['waits'] = [];
   readonly #buckets = new Map<number, Bucket>();
   readonly #invokedNs = new Map<string, Nanoseconds>();
   #lateness: { atNs: Nanoseconds; lateNs: Nanoseconds }[] = [];
 
-  /** @param protocol the one that runs, in whose words events are told */
+  /** @param protocol The protocol whose terms are used in event descriptions. */
   constructor(protocol: string) {
     this.#protocol = protocol;
   }
@@ -84,8 +92,10 @@ export class LiveView implements RecordingListener {
   }
 
   /**
-   * The view at the live edge. Figures that have grown too old are forgotten.
-   * @param reachedNs nothing more happened until then. Rates go by it: while no node runs, `atNs` stands still, and they would never fall
+   * Returns the view at the live position, and drops data that has become too old.
+   *
+   * @param reachedNs The time up to which the spools have been read. Rates use it because `atNs` stops
+   *   advancing while no node is running, so they would never fall.
    */
   snapshot(
     atNs: Nanoseconds,
@@ -127,7 +137,10 @@ export class LiveView implements RecordingListener {
       this.#lateness = this.#lateness.filter((one) => one.atNs > atNs - LATENESS_NS);
   }
 
-  /** Whole slots alone count: with the one that is still filling, the second would be up to a tenth too short. */
+  /**
+   * Computes message rates from complete slots only. Including the current slot would understate them by up
+   * to 10%.
+   */
   #rates(nowNs: Nanoseconds): LiveSnapshot['links'] {
     const filling = Math.floor(nowNs / RATE_SLOT_NS);
     const rates: LiveSnapshot['links'] = [];
@@ -157,7 +170,7 @@ export class LiveView implements RecordingListener {
     if (this.#waits.length > WAITS_MAX) this.#waits.shift();
   }
 
-  /** The bucket of a moment, about to be changed. */
+  /** Returns the bucket for a timestamp, and invalidates its cached summary. */
   #bucket(atNs: Nanoseconds): Bucket {
     const slot = Math.floor(atNs / BUCKET_NS);
     let bucket = this.#buckets.get(slot);
@@ -193,7 +206,7 @@ export class LiveView implements RecordingListener {
   }
 }
 
-/** Every node says the same of a configuration. */
+/** True if another node has already reported the same configuration event. */
 function isEcho(event: TraceEvent, earlier: readonly EventDetail[]): boolean {
   if (event.kind !== 'configuration') return false;
   return earlier.some(

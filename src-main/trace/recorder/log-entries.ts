@@ -1,4 +1,4 @@
-/** Keeps the `entry` table: which entries stood in which node's log, from when to when. */
+/** Maintains the `entry` table: which entries were in each node's log, and for how long. */
 import type { LogIndex, NodeId, Term } from '../../consensus/replica.ts';
 import type { EventKind, Nanoseconds, TraceEvent } from '../model/events.ts';
 import type { LogRun } from '../model/state.ts';
@@ -32,15 +32,18 @@ const LOG_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
   'node-started',
 ]);
 
-/** So much of a run is read at once when its entries are made anew: all of a long one would fill the memory. */
+/**
+ * The length of time that is read at once when the table is rebuilt. A whole long run would not fit in
+ * memory.
+ */
 const SLICE_NS = 20_000_000_000;
 
 export class LogEntries {
   readonly #database: SqliteDatabase;
   readonly #lastIndex = new Map<NodeId, LogIndex>();
-  /** Node -> the time of its newest event seen. */
+  /** The time of each node's latest log event. */
   readonly #newestNs = new Map<NodeId, Nanoseconds>();
-  /** An event came after others of its node that it should have preceded. */
+  /** True if one of a node's events arrived out of order. */
   #stale = false;
   readonly #insert: SqliteStatement;
   readonly #from: SqliteStatement;
@@ -50,7 +53,7 @@ export class LogEntries {
   readonly #shorten: SqliteStatement;
   readonly #startLater: SqliteStatement;
 
-  /** Takes up what an earlier recorder of the same file left open. */
+  /** Resumes from the open rows that an earlier recorder left in the same file. */
   constructor(database: SqliteDatabase) {
     this.#database = database;
     this.#insert = database.prepare(
@@ -108,7 +111,7 @@ export class LogEntries {
         this.#compact(source, event.to, atNs);
         break;
       case 'snapshot':
-        // The leader's takes the place of the whole log.
+        // A snapshot from the leader replaces the whole log.
         if (event.stage !== 'installed') break;
         if (event.keepsBehind === true) {
           this.#compact(source, event.index, atNs);
@@ -124,12 +127,15 @@ export class LogEntries {
     }
   }
 
-  /** Before the trace is closed: once more from the recorded events in their order, should one have come late and all of them be there. */
+  /**
+   * Rebuilds the table before the trace is closed, if an event arrived out of order and none have been
+   * discarded.
+   */
   finish(): void {
     if (this.#stale && forgottenToNs(this.#database) === 0) this.rewrite();
   }
 
-  /** Makes all rows anew from the recorded events. */
+  /** Rebuilds all rows from the recorded events. */
   rewrite(): void {
     this.#database.exec('DELETE FROM entry');
     this.#lastIndex.clear();
@@ -151,8 +157,8 @@ export class LogEntries {
   }
 
   /**
-   * An incarnation found its log on its disk: what the last one appended or let go of and did not make durable is gone, or there
-   * again.
+   * Reconciles the rows with the log that a new incarnation loaded. Appends that were not durable are lost,
+   * and removals that were not durable are undone.
    */
   #start(event: Extract<TraceEvent, { kind: 'node-started' }>): void {
     const { source, lastIndex, atNs, log, snapshot } = event;
@@ -173,7 +179,10 @@ export class LogEntries {
     if (first <= last) this.#insert.run(node, first, last, term, null, null, atNs, null, null);
   }
 
-  /** What stands in a hole of the log that was found is gone; what is there in another ballot was not written before the end. */
+  /**
+   * Reconciles the rows with a loaded Paxos log. Values in its gaps are lost, and a value with a different
+   * ballot means that the last write did not finish.
+   */
   #startWithHoles({ source, lastIndex, atNs, log }: Extract<TraceEvent, { kind: 'node-started' }>): void {
     let from = 1;
     for (const { first, last, term, ballot = term } of log) {
@@ -185,7 +194,7 @@ export class LogEntries {
     this.#lastIndex.set(source, lastIndex);
   }
 
-  /** Entries take the place of whatever stood there, and of nothing else. */
+  /** Overwrites the entries in the given range and leaves all others unchanged. */
   #write(
     node: NodeId,
     { first, last, term, ballot }: Required<LogRun>,
@@ -198,7 +207,7 @@ export class LogEntries {
       const held = this.#overlapping(node, first, last);
       for (const range of held) {
         if (range.term === term && range.ballot === ballot) {
-          // It is held already, and only now known to be chosen.
+          // The node already holds this value, and has only now learned that it is chosen.
           if (range.first > from)
             this.#write(node, { first: from, last: range.first - 1, term, ballot }, atNs);
           from = range.last + 1;
@@ -216,13 +225,13 @@ export class LogEntries {
       this.#split(node, range, Math.max(first, range.first), Math.min(last, range.last), atNs);
   }
 
-  /** In their order. */
+  /** Returns the node's open ranges that overlap `first..last`, in index order. */
   #overlapping(node: NodeId, first: LogIndex, last: LogIndex): StoredRange[] {
     const ranges = this.#from.all(node, first, node, first) as StoredRange[];
     return ranges.filter((range) => range.first <= last).sort((a, b) => a.first - b.first);
   }
 
-  /** The part from `first` to `last` ends; what stands before and behind it stays. */
+  /** Ends the part of a range from `first` to `last`. The parts before and after it stay open. */
   #split(node: NodeId, range: StoredRange, first: LogIndex, last: LogIndex, atNs: Nanoseconds): void {
     const { key, term, ballot, hash, from_ns: fromNs } = range;
     const commands = range.commands === null ? undefined : (JSON.parse(range.commands) as string[]);
@@ -244,7 +253,7 @@ export class LogEntries {
     this.#shorten.run(first - 1, part(range.first, first - 1), key);
   }
 
-  /** A snapshot holds what the entries up to `to` led to: here they end. */
+  /** Ends the entries up to `to`, which a snapshot has replaced. */
   #compact(node: NodeId, to: LogIndex, atNs: Nanoseconds): void {
     if (to === 0) return;
     for (const range of this.#upTo.all(node, to) as StoredRange[]) {

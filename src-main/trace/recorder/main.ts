@@ -1,6 +1,6 @@
 /**
- * The recorder process: tails the spools of a run into its trace until the lab says that the run is over. Without a lab nobody will say
- * so: the trace stays as it is, and a later recorder can go on.
+ * The entry point of the recorder process, which tails a run's spools into its trace until the lab ends the
+ * run. If the lab dies, the trace is left open, and a later recorder can resume it.
  */
 import { setImmediate as breathe } from 'node:timers/promises';
 import { forkedByLab } from '../../runtime/forked.ts';
@@ -17,7 +17,10 @@ import { TraceRecording } from './recording.ts';
 import { Starvation } from './starvation.ts';
 
 const ELECTIONS_MAX = 20;
-/** More than this is not left to a process of low priority to close with: somebody waits for it. */
+/**
+ * With a larger backlog, a low-priority recorder resigns instead of closing the trace, because a user is
+ * waiting.
+ */
 const CLOSING_BACKLOG_BYTES_MAX = 4 * 1024 * 1024;
 const CLOSING_TELL_MS = 1_000;
 
@@ -31,7 +34,7 @@ async function fold({ traceFile, spoolFolder, reason }: RecorderFold): Promise<v
   leave({ kind: 'closed', ...folded });
 }
 
-/** A bookmark that cannot be kept ends nothing. */
+/** Edits a bookmark. A failure is reported to the caller and does not stop the recorder. */
 function bookmark({ id, change }: Extract<ToRecorder, { kind: 'bookmark' }>): FromRecorder {
   try {
     if (recorder === undefined) throw new Error('Nothing is being recorded yet. Try again in a moment.');
@@ -50,7 +53,7 @@ class Recorder {
   readonly #recording: TraceRecording;
   readonly #runId: string;
   readonly #view: LiveView;
-  /** Only for one that gives way to others. */
+  /** Set only for a low-priority recorder. */
   readonly #starvation: Starvation | undefined;
   readonly #limits: Limits;
   #toldLimit = false;
@@ -140,7 +143,7 @@ class Recorder {
       const round = this.#recording.round();
       this.#tellSnapshot();
       this.#tellLimit();
-      // A recorder that gives way leaves its backlog in the spools.
+      // A low-priority recorder leaves its backlog in the spools.
       const backlogBytes = this.#starvation === undefined ? this.#recording.backlogBytes : 0;
       this.#waitMs = restMs(this.#pace, { ...round, backlogBytes }, this.#waitMs);
       this.#starvation?.rest(this.#waitMs);

@@ -1,9 +1,9 @@
 /**
- * Makes a trace at one go from the spools of a run that is over. It stands under another name until it is whole, so nobody needs a journal
- * to get back to an earlier state of it.
+ * Builds a trace in one pass from the spools of a finished run. The file has a temporary name until it is
+ * complete, so it needs no journal.
  *
- * Two threads read the spools of a long run: one writes the events, which are most of a trace, and their indexes; the other gathers
- * all the rest into a file of its own, whose tables then move over.
+ * For a long run, two threads read the spools. One writes the events, which are most of a trace, and their
+ * indexes. The other builds the remaining tables in a separate file, from which they are copied at the end.
  */
 import { readdirSync, renameSync, rmSync, statSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -18,26 +18,34 @@ import type { SqliteDatabase } from '../sqlite.ts';
 import { makeTrace, syncFile, takeOver, withFileNamed } from './trace-file.ts';
 import type { StoredRun } from './trace-file.ts';
 
-/** Below this size a second thread has not begun before the first is done. */
+/** Below this spool size, the work is finished before a second thread could start. */
 const APART_BYTES_MIN = 32 * 1024 * 1024;
 
-/** The events of one round fit into this. By default V8 lets the young generation grow to more than 100 MB. */
+/**
+ * Large enough for the events of one round. By default, V8 lets the young generation grow to more than 100
+ * MB.
+ */
 const WRITER_LIMITS = { maxYoungGenerationSizeMb: 24 };
 
-/** `events`: how many have been written. */
+/** The progress of a build. `events` is the number written so far. */
 export type MakingProgress =
   | { readonly phase: 'writing'; readonly events: number }
   | { readonly phase: 'indexing' };
 
 export interface MakingOptions {
   onProgress?: (progress: MakingProgress) => void;
-  /** The spools tell themselves what is missing from them: they were written anew from a trace that says so. */
+  /**
+   * True if the spools already contain `gap` events, because they were recreated from a trace that has them.
+   */
   gapsSpooled?: boolean;
-  /** Whether the events get a thread of their own; undefined: if there is enough to do for it. It costs about 80 MB. */
+  /**
+   * Whether to write the events in a separate thread, which costs about 80 MB. By default, this depends on
+   * the size of the spools.
+   */
   eventsApart?: boolean;
 }
 
-/** What the thread that writes the events is given. */
+/** The input of the thread that writes the events. */
 export interface EventsTask {
   readonly file: string;
   readonly spoolFolder: string;
@@ -45,20 +53,23 @@ export interface EventsTask {
 }
 
 export class Making {
-  /** Where everything is written but events that are written apart. */
+  /** The database for all tables, except the events if a separate thread writes them. */
   readonly database: SqliteDatabase;
   readonly run: StoredRun;
   readonly onProgress: (progress: MakingProgress) => void;
   readonly #file: string;
-  /** What takes the trace's name in the end, and what `database` writes: the same, unless the events are written apart. */
+  /**
+   * The file that becomes the trace. `#gathered` is the file of `database`, which is the same unless a
+   * separate thread writes the events.
+   */
   readonly #whole: string;
   readonly #gathered: string;
   readonly #writer: Worker | undefined;
   readonly #written: Promise<void> | undefined;
-  /** Another lab removes what this one leaves when it is killed. */
+  /** Marks the temporary files, so that another lab process can remove them if this one is killed. */
   readonly #claim: { release(): void };
 
-  /** @throws with a sentence for the user */
+  /** @throws With a user-facing message if the file cannot be created. */
   constructor(file: string, spoolFolder: string, header: RunHeader, options: MakingOptions) {
     const { gapsSpooled = false, eventsApart = isWorthAThread(spoolFolder) } = options;
     this.onProgress = options.onProgress ?? (() => undefined);
@@ -86,16 +97,19 @@ export class Making {
       writer.once('error', reject);
       writer.once('exit', () => resolve());
     });
-    // Told to whoever waits for it.
+    // The error is reported later, when `eventsWritten` awaits this promise.
     this.#written.catch(() => undefined);
   }
 
-  /** Whether another thread writes the events. */
+  /** True if a separate thread writes the events. */
   get eventsApart(): boolean {
     return this.#writer !== undefined;
   }
 
-  /** All rows that come of single events are there: sorts the indexes and waits for the events, which can be read from then on. */
+  /**
+   * Creates the deferred indexes and waits for the event thread. Call it once all events have been processed;
+   * afterwards they can be queried.
+   */
   async eventsWritten(): Promise<void> {
     createDeferredIndexes(this.database);
     if (this.#written === undefined) return;
@@ -105,7 +119,7 @@ export class Making {
     writeWithoutJournal(this.database, 'whole');
   }
 
-  /** The trace is whole: synced, it takes its name, and the place of any that had it. */
+  /** Syncs the finished trace and renames it into place, replacing any existing file. */
   finish(): void {
     if (this.eventsApart) {
       this.database.transaction(() => {
@@ -121,7 +135,7 @@ export class Making {
     this.#claim.release();
   }
 
-  /** Nothing of it stays. */
+  /** Cancels the build and removes its files. */
   async abandon(): Promise<void> {
     this.database.close();
     removeWithJournal(this.#gathered);
@@ -131,18 +145,18 @@ export class Making {
   }
 }
 
-/** A new file that only this process knows of. */
+/** Opens a new database for exclusive use by this process, without a journal. */
 export function openToMake(file: string): SqliteDatabase {
   const database = openDatabase(file);
   database.pragma('locking_mode = EXCLUSIVE');
   writeWithoutJournal(database, 'main');
-  // Rows come in order, and what is sorted for an index stays in the processor's own cache: more only costs.
-  // The file is not memory-mapped, because the resident memory would then grow with the trace.
+  // Rows arrive in order, and a small sort buffer stays in the CPU cache, so a larger page cache only costs
+  // memory. The file is not memory-mapped, because resident memory would then grow with the trace.
   database.pragma('cache_size = -8192');
   return database;
 }
 
-/** SQLite keeps a journal whatever it is told, unless it is told as well that a file which cannot be got back is meant. */
+/** Turns off the journal and fsync. SQLite ignores `journal_mode = OFF` unless unsafe mode is enabled. */
 function writeWithoutJournal(database: SqliteDatabase, schema: 'main' | 'whole'): void {
   database.unsafeMode(true);
   database.pragma(`${schema}.journal_mode = OFF`);
@@ -161,7 +175,7 @@ function removeWithJournal(file: string): void {
   for (const name of [file, `${file}-journal`]) rmSync(name, { force: true });
 }
 
-/** Beside this file, in the sources as in a build. */
+/** Returns the path of the worker script, which is next to this file in both the sources and the build. */
 function writerFile(): string {
   const isSource = import.meta.filename.endsWith('.ts');
   return path.join(import.meta.dirname, isSource ? 'event-writer.ts' : 'event-writer.js');

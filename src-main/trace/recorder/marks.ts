@@ -1,4 +1,7 @@
-/** Keeps the `mark` table: of each kind of mark of each node one row a slot, which names the first. */
+/**
+ * Maintains the `mark` table, with one row per time slot, node and kind. Each row describes the first such
+ * event.
+ */
 import type { NodeId } from '../../consensus/replica.ts';
 import type { EventId, Nanoseconds, TraceEvent } from '../model/events.ts';
 import type { BallotMark } from '../model/lane-marks.ts';

@@ -1,9 +1,9 @@
-/** One copy of a message as far as it is known, between events and its row. */
+/** The recorder's in-memory state for one copy of a message. */
 import type { NodeId } from '../../consensus/replica.ts';
 import type { MessageId, Nanoseconds } from '../model/events.ts';
 import type { MessageFate, MessageRow } from '../model/rows.ts';
 
-/** What is known of a copy so far; a receipt may be read before the sending. */
+/** What is known about a message so far. Its receipt may be read before its `send` event. */
 export interface MessageCopy {
   id: MessageId;
   sender: NodeId | null;
@@ -20,12 +20,12 @@ export interface MessageCopy {
   entries: number | null;
   granted: number | null;
   rank: number | null;
-  /** Whether the densities count it among those that were never delivered. */
+  /** True if the density tables count the message as undelivered. */
   countedLost: boolean;
   dirty: boolean;
 }
 
-/** The row of a copy whose sending is known. */
+/** Converts a message to its row. Returns undefined if its `send` event has not been read. */
 export function messageRow(copy: MessageCopy): MessageRow | undefined {
   const { id, sender, receiver, sentNs } = copy;
   if (sender === null || receiver === null || sentNs === null) return undefined;
@@ -75,7 +75,7 @@ export function fateOf(copy: MessageCopy): MessageFate {
   return copy.arrivedNs === null ? 'under-way' : 'arrived';
 }
 
-/** The last moment at which the copy is known to have been on its way; null while it is. */
+/** Returns the last time the message is known to have been in flight, or null if it still is. */
 export function endOf(copy: MessageCopy, fate: MessageFate): Nanoseconds | null {
   if (fate === 'delivered') return copy.deliveredNs;
   if (fate === 'dropped') return copy.droppedNs;

@@ -1,4 +1,4 @@
-/** Pairs what senders and receivers recorded of each copy of a message into one row. */
+/** Combines the sender's and the receiver's events for each message into one row. */
 import type { NodeId } from '../../consensus/replica.ts';
 import type { EventKind, MessageId, Nanoseconds, TraceEvent } from '../model/events.ts';
 import type { MessageFate } from '../model/rows.ts';
@@ -13,7 +13,7 @@ import { grantedBy, messageRank, messageSpan } from './message-facts.ts';
 type SendEvent = Extract<TraceEvent, { kind: 'send' }>;
 type ReceiptEvent = Extract<TraceEvent, { kind: 'arrive' | 'deliver' }>;
 
-/** A moment at which a node's process was gone: what was on its way to it never came. */
+/** A time at which a node's process was not running, so messages in flight to it were lost. */
 interface Absence {
   node: NodeId;
   atNs: Nanoseconds;
@@ -25,27 +25,31 @@ interface LinkDown {
   atNs: Nanoseconds;
 }
 
-/** How long to wait for receipts recorded before a receiver's end and read after it, in the run's time. */
+/**
+ * How long, in run time, to wait for receipts that were recorded before a receiver exited but are read later.
+ */
 const LOSS_DELAY_NS = 250_000_000;
 
-/** A long run with faults leaves too many open messages for the memory. */
+/** The batch size for updating lost messages. A long run with faults has too many to hold in memory. */
 const LOST_AT_ONCE = 5_000;
 
 const COLUMNS =
   'id, sender, receiver, type, term, sent_ns, arrived_ns, delivered_ns, ended_ns, fate, reason, bytes, entries, granted, rank, span';
 
 export class MessageCopies {
-  /** Sendings seen, in this trace as a whole. */
+  /** The total number of `send` events in the trace. */
   sent = 0;
   readonly #open = new Map<MessageId, MessageCopy>();
   #dirty: MessageCopy[] = [];
   #absences: Absence[] = [];
-  /** Why copies sent before were lost has been said, and is known no more. */
+  /**
+   * Messages sent before this time keep their stored loss reason, because the evidence has been discarded.
+   */
   #forgottenNs: Nanoseconds;
-  /** Absences whose losses have not been written yet. */
+  /** The absences whose lost messages have not been written yet. */
   #unsettled: Absence[] = [];
   #linksDown: LinkDown[] = [];
-  /** Receivers that were paused -> since when they can take in again what was sent to them; Infinity: they cannot yet. */
+  /** When each paused receiver was resumed, or Infinity if it is still paused. */
   readonly #awakeNs = new Map<NodeId, Nanoseconds>();
   readonly #write: SqliteStatement;
   readonly #read: SqliteStatement;
@@ -54,7 +58,7 @@ export class MessageCopies {
 
   readonly #density: Density;
 
-  /** Takes up what an earlier recorder of the same file left open. */
+  /** Resumes from the open messages that an earlier recorder left in the same file. */
   constructor(database: SqliteDatabase, density: Density) {
     this.#density = density;
     const marks = COLUMNS.replaceAll(/\w+/g, '?');
@@ -102,7 +106,7 @@ export class MessageCopies {
     copy.sender ??= event.from;
     copy.receiver ??= event.source;
     copy.type ??= event.type;
-    // The row of a message that comes more than once tells the first time.
+    // If a message arrives more than once, its row records the first arrival.
     if (event.kind === 'arrive') copy.arrivedNs ??= event.atNs;
     else copy.deliveredNs ??= event.atNs;
     return copy;
@@ -115,14 +119,14 @@ export class MessageCopies {
     return copy;
   }
 
-  /** A receiver's process ended or began: what was sent to it before and did not arrive never will. */
+  /** Notes that a receiver's process exited or started. Earlier messages that have not arrived never will. */
   receiverGone(node: NodeId, atNs: Nanoseconds): void {
     this.#absences.push({ node, atNs });
     this.#unsettled.push({ node, atNs });
     this.#awakeNs.delete(node);
   }
 
-  /** What is sent to it waits until it is resumed. */
+  /** Notes that a receiver was paused. Messages to it wait until it resumes. */
   receiverPaused(node: NodeId): void {
     this.#awakeNs.set(node, Infinity);
   }
@@ -135,7 +139,7 @@ export class MessageCopies {
     this.#linksDown.push({ node, peer, atNs });
   }
 
-  /** Writes every row that changed. `reachedNs` is the time up to which all spools have been read. */
+  /** Writes every changed row. `reachedNs` is the time up to which all spools have been read. */
   flush(reachedNs: Nanoseconds): void {
     if (this.#unsettled.length > 0) this.#settle(reachedNs);
     for (const copy of this.#dirty) this.#flushCopy(copy);
@@ -143,8 +147,8 @@ export class MessageCopies {
   }
 
   /**
-   * What happened before is forgotten: a copy sent then that has not arrived never will, unless its receiver was paused; and of one that
-   * came all the same nobody can tell any more when it was sent.
+   * Finalizes the messages before `beforeNs`. One that has not arrived counts as lost, unless its receiver
+   * was paused. A receipt whose `send` event was discarded is removed.
    */
   forget(beforeNs: Nanoseconds): void {
     for (const copy of this.#open.values()) {
@@ -162,7 +166,10 @@ export class MessageCopies {
     this.#forgottenNs = beforeNs;
   }
 
-  /** The run is over: whatever has not been delivered never will be, and now everything is known that tells why. */
+  /**
+   * Marks all undelivered messages as lost at the end of the run, and determines the final reason for each
+   * loss.
+   */
   close(): void {
     this.flush(Infinity);
     for (const copy of this.#open.values()) {
@@ -234,7 +241,7 @@ export class MessageCopies {
     this.#density.lost(sender, receiver, sentNs, isLost ? 1 : -1);
   }
 
-  /** A receipt for a copy that was already given up for lost: take up again what its row says of the sending. */
+  /** Reloads a message's stored row when a receipt arrives after the message was marked as lost. */
   #recall(copy: MessageCopy): void {
     const row = this.#read.get(copy.id) as StoredCopy | undefined;
     if (row === undefined) return;
@@ -285,7 +292,7 @@ export class MessageCopies {
     return gone ? `${receiver} was gone` : 'the run ended while it was under way';
   }
 
-  /** What an earlier recorder of the same file saw of connections and processes. */
+  /** Loads the link and process events that an earlier recorder wrote to the same file. */
   #remember(database: SqliteDatabase): void {
     const links = database.prepare(
       `SELECT source AS node, body ->> '$.peer' AS peer, at_ns AS atNs FROM event

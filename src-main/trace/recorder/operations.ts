@@ -1,4 +1,4 @@
-/** Pairs the beginning and the end of each client operation into one row. */
+/** Combines the invocation and completion of each client operation into one row. */
 import type { OperationId } from '../../consensus/replica.ts';
 import type { Nanoseconds, TraceEvent } from '../model/events.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
@@ -17,16 +17,16 @@ const INVOKE_COLUMNS = ['client', 'call', 'op_key', 'value', 'expected', 'stale'
 const COMPLETE_COLUMNS = ['completed_ns', 'outcome', 'log_index', 'node', 'result', 'attempts', 'error'];
 
 export class Operations {
-  /** Invocations seen, in this trace as a whole. */
+  /** The total number of invocations in the trace. */
   invoked = 0;
-  /** Operations that have not completed -> when they were invoked. */
+  /** The invocation time of each operation that has not completed. */
   readonly #invokedNs = new Map<OperationId, Nanoseconds>();
   readonly #density: Density;
   #changed = new Map<OperationId, Operation>();
   readonly #write: SqliteStatement;
   readonly #complete: SqliteStatement;
 
-  /** Takes up what an earlier recorder of the same file left open. */
+  /** Resumes from the open operations that an earlier recorder left in the same file. */
   constructor(database: SqliteDatabase, density: Density) {
     this.#density = density;
     const open = database.prepare(

@@ -1,28 +1,40 @@
-/** How often a recorder looks at the spools. Every look ends in a commit, and commits are what recording a little costs. */
+/**
+ * How often a recorder polls the spools. Each poll ends in a commit, which is the main cost when there are
+ * few events.
+ */
 
 export interface Pace {
-  /** The rest while something happens. */
+  /** The delay between polls while events are arriving. */
   readonly busyMs: number;
-  /** The rest doubles up to this while nothing does. */
+  /** While no events arrive, the delay doubles up to this limit. */
   readonly idleMsMax: number;
-  /** More events in one round mean that the recorder lags: the next round follows at once. */
+  /**
+   * A round with more events than this means that the recorder is lagging, so the next round starts
+   * immediately.
+   */
   readonly backlogEvents: number;
 }
 
 export const WATCHED: Pace = { busyMs: 40, idleMsMax: 160, backlogEvents: 5_000 };
 export const UNWATCHED: Pace = { busyMs: 250, idleMsMax: 500, backlogEvents: 25_000 };
 
-/** A round reads a megabyte of each spool at most, so the number of its events alone does not tell that more are waiting. */
+/**
+ * A round reads at most 1 MB per spool, so its event count alone does not show whether there is a backlog.
+ */
 const BACKLOG_BYTES_MAX = 2 * 1024 * 1024;
 
 export interface RecordedRound {
   readonly recorded: number;
   readonly caughtUp: boolean;
-  /** Unread bytes of the spools that are not to wait. */
+  /** The number of unread spool bytes that should be recorded promptly. */
   readonly backlogBytes: number;
 }
 
-/** How long the recorder rests after a round. @param restedMs the rest before it */
+/**
+ * Returns the delay before the next poll.
+ *
+ * @param restedMs The previous delay.
+ */
 export function restMs(
   { busyMs, idleMsMax, backlogEvents }: Pace,
   { recorded, caughtUp, backlogBytes }: RecordedRound,

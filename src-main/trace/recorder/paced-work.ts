@@ -1,6 +1,9 @@
-/** Work that late events ask for again and again: folding state, elections or lanes anew. */
+/**
+ * Throttles work that out-of-order events trigger repeatedly, such as recomputing the state, elections or
+ * lanes.
+ */
 
-/** It may take at most this share of the time. */
+/** The maximum fraction of time to spend on the work. */
 const SHARE = 0.05;
 
 export class PacedWork {
@@ -11,12 +14,12 @@ export class PacedWork {
     this.#work = work;
   }
 
-  /** Whether it was last done long enough ago. */
+  /** True if enough time has passed since the last run. */
   get due(): boolean {
     return performance.now() > this.#restUntilMs;
   }
 
-  /** Does it, due or not; then it is not due for as much longer as it took. */
+  /** Runs the work even if it is not due, then starts a cooldown in proportion to how long it took. */
   run(): void {
     const startedMs = performance.now();
     this.#work();

@@ -1,13 +1,14 @@
 /**
- * What the columns of `event` take from a payload, found in its text: parsing all of it would cost as much as reading the spools. Wherever
- * the text is not as `SpoolWriter` writes it, or the place of a field could be mistaken, it is parsed after all.
+ * Extracts the indexed columns of the `event` table from a payload's JSON text. Parsing every payload would
+ * cost as much as reading the spools, so it is parsed only if the text is ambiguous or not in `SpoolWriter`'s
+ * format.
  */
 import type { EventId, EventPayload, TraceEvent } from '../model/events.ts';
 
 export interface PayloadFacts {
   readonly kind: string;
   readonly term: number | null;
-  /** A receipt's cause is its message, whether its source said so or not. */
+  /** For a receipt, the id of its message, even if the source recorded no cause. */
   readonly cause: EventId | null;
 }
 
@@ -38,8 +39,9 @@ function isReceipt(kind: string): boolean {
 }
 
 /**
- * A number of the payload itself; null where it has no such field, undefined where the text does not tell. Within a string a quote is
- * escaped, so what is found is a field; but one of an object inside when that begins before it.
+ * Reads a top-level integer field. Returns null if there is no such field, and undefined if the text is
+ * ambiguous. Quotes in strings are escaped, so a match is always a field name, but it may belong to a nested
+ * object.
  */
 function numberOf(json: string, field: string, from: number): number | null | undefined {
   const at = json.indexOf(field, from);
@@ -55,7 +57,9 @@ function numberOf(json: string, field: string, from: number): number | null | un
   return isWhole ? value : undefined;
 }
 
-/** A text of the payload itself that needs no unescaping, as ids are; undefined where there is none. */
+/**
+ * Reads a top-level string field that needs no unescaping, such as an id. Returns undefined if there is none.
+ */
 function textOf(json: string, field: string, from: number): string | undefined {
   const at = json.indexOf(field, from);
   const inside = json.indexOf('{', from);

@@ -1,4 +1,7 @@
-/** The work of a recorder: from the spools of a run into its trace file. Runs in its own process, in tests also without one. */
+/**
+ * Records a run's spools into its trace file. It normally runs in the recorder process, but can also be used
+ * in-process.
+ */
 import { setImmediate as breathe } from 'node:timers/promises';
 import { changeBookmarks } from '../bookmarks.ts';
 import { writeFindings } from '../findings.ts';
@@ -27,19 +30,22 @@ import { keepWalBounded } from './wal.ts';
 import { closeFile, openForRecording, openToFinish, syncFile, withFileNamed } from './trace-file.ts';
 import type { StoredRun } from './trace-file.ts';
 
-/** More than so much is not put into the write-ahead log while somebody holds on to what is behind it: the spools keep the rest. */
+/**
+ * Recording pauses when the write-ahead log reaches this size and a reader blocks checkpointing. New events
+ * wait in the spools.
+ */
 const WAL_BYTES_MAX = 128 * 1024 * 1024;
 
 export interface RecordingOptions {
   walBytesMax?: number;
-  /** Only windows around findings are kept. */
+  /** The retention policy. If set, only the time windows around findings are kept in full. */
   windows?: WindowsKept | undefined;
 }
 
-/** Hears of everything recorded, in the order in which it is. */
+/** Receives every event in the order in which it is recorded. */
 export interface RecordingListener {
   event(event: TraceEvent): void;
-  /** A message was sent; the copy's row goes on filling in. */
+  /** Called when a message is sent. The object is updated as later events arrive. */
   message(copy: MessageCopy): void;
 }
 
@@ -48,11 +54,11 @@ export class TraceRecording {
   readonly keyframes: Keyframes;
   readonly elections: ElectionRows;
   listener: RecordingListener | undefined;
-  /** What happened later is not forgotten: checks have yet to see it. */
+  /** Events after this time are not discarded, because the checks have not processed them yet. */
   checkedNs: Nanoseconds = Infinity;
   readonly #database: SqliteDatabase;
   readonly #spools: SpoolFolder;
-  /** Undefined where another thread writes them. */
+  /** Undefined if a separate thread writes the events. */
   readonly #events: EventRows | undefined;
   readonly #gaps: Gaps;
   readonly #gathered: GatheredRows;
@@ -61,7 +67,7 @@ export class TraceRecording {
   readonly #commit: SqliteStatement;
   readonly #setProgress: SqliteStatement;
   readonly #setCounts: SqliteStatement;
-  /** Undefined for a trace that is recorded while its run lasts. */
+  /** Set only if the trace is built offline, after its run has ended. */
   readonly #making: Making | undefined;
   readonly #forgetting: Forgetting | undefined;
   readonly #walBytesMax: number;
@@ -111,7 +117,11 @@ export class TraceRecording {
     if (making !== undefined) dropDeferredIndexes(database);
   }
 
-  /** Makes the trace, or goes on where an earlier recorder of the same run ended. @throws with a sentence for the user */
+  /**
+   * Creates the trace, or resumes where an earlier recorder of the same run stopped.
+   *
+   * @throws With a user-facing message.
+   */
   static start(
     file: string,
     spoolFolder: string,
@@ -123,8 +133,10 @@ export class TraceRecording {
   }
 
   /**
-   * Makes a trace at one go from the spools of a run that is over; `close` does all the work. The file appears when it is whole, and takes
-   * the place of any that had its name. @throws with a sentence for the user
+   * Prepares to build a trace from the spools of a finished run; `close` does the work. The file appears once
+   * it is complete, replacing any existing file.
+   *
+   * @throws With a user-facing message.
    */
   static make(
     file: string,
@@ -136,7 +148,11 @@ export class TraceRecording {
     return new TraceRecording(file, spoolFolder, making.database, making.run, making, options);
   }
 
-  /** Takes up a trace that its recorder left behind. @throws with a sentence for the user */
+  /**
+   * Reopens a trace that its recorder did not close.
+   *
+   * @throws With a user-facing message.
+   */
   static resume(file: string, spoolFolder: string): TraceRecording {
     const { database, run } = openToFinish(file);
     return new TraceRecording(file, spoolFolder, database, run);
@@ -158,7 +174,7 @@ export class TraceRecording {
     return this.#findingCount;
   }
 
-  /** Time of the newest event recorded. */
+  /** The time of the latest recorded event. */
   get newestNs(): Nanoseconds {
     return this.#newestNs;
   }
@@ -167,19 +183,19 @@ export class TraceRecording {
     return this.#spools.reachedNs;
   }
 
-  /** Bytes in the spools that are not in the trace yet. */
+  /** The number of spooled bytes that are not in the trace yet. */
   get backlogBytes(): number {
     return this.#spools.backlogBytes;
   }
 
-  /** Whether the trace was already complete when it was opened. */
+  /** True if the trace has been closed, or was already complete when it was opened. */
   get closed(): boolean {
     return this.#closed;
   }
 
   /**
-   * Reads the spools once and records what is ready, in one transaction together with where reading goes on. Returns how
-   * many events were recorded and whether everything readable has been.
+   * Reads the spools once, and records the available events and the new read positions in one transaction.
+   * Returns the number of events recorded and whether the backlog is empty.
    */
   round(all = false): { recorded: number; caughtUp: boolean } {
     if (!all && !keepWalBounded(this.#database, this.file, this.#walBytesMax))
@@ -190,12 +206,16 @@ export class TraceRecording {
     return { recorded: events.length, caughtUp };
   }
 
-  /** @throws with a sentence for the user */
+  /**
+   * Edits a bookmark.
+   *
+   * @throws With a user-facing message.
+   */
   bookmark(change: BookmarkChange): void {
     this.#transaction(() => changeBookmarks(this.#database, change));
   }
 
-  /** What checks found of what is recorded here. */
+  /** Writes findings from the live checks to the trace. */
   note(findings: readonly NewFinding[]): void {
     this.#transaction(() => {
       this.#findingCount += writeFindings(this.#database, findings);
@@ -203,7 +223,7 @@ export class TraceRecording {
     this.#forgetting?.keep(findings);
   }
 
-  /** Reads the spools to their end and closes the file; every source must have ended. */
+  /** Records the rest of the spools and closes the file. Every source must have exited. */
   async close(status: 'complete' | 'truncated', reason: string | null): Promise<void> {
     if (this.#making !== undefined) {
       await this.#make(this.#making, status, reason);
@@ -222,7 +242,7 @@ export class TraceRecording {
     try {
       while (!this.round(true).caughtUp) {
         making.onProgress({ phase: 'writing', events: this.#eventCount });
-        // Lets the process handle signals.
+        // Yield to the event loop so that the process can handle signals.
         await breathe();
       }
       making.onProgress({ phase: 'indexing' });
@@ -238,7 +258,10 @@ export class TraceRecording {
     }
   }
 
-  /** Lets go of the file as it is: it stays a recording that was cut off. What was to be made at one go is not made. */
+  /**
+   * Releases the file without closing the trace, which then counts as truncated. An offline build is
+   * cancelled.
+   */
   abandon(): void {
     this.#spools.close();
     if (this.#making === undefined) this.#database.close();
@@ -298,7 +321,7 @@ export class TraceRecording {
       forgetting.forget(untilNs);
       this.#writeCounts();
     });
-    // The trace alone holds it from then on.
+    // Sync the trace before deleting spool parts, because it will be the only copy of their events.
     this.#spools.removeRead(untilNs, () => syncFile(`${this.file}-wal`));
   }
 
@@ -324,7 +347,7 @@ export class TraceRecording {
   }
 }
 
-/** How far each spool has been recorded, and to which moment. */
+/** Reads the saved position in each spool, and the time of its last recorded event. */
 function readProgress(database: SqliteDatabase): {
   positions: Map<string, { offset: number; seq: number }>;
   lastNs: Map<string, Nanoseconds>;
