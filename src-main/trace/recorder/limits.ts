@@ -46,10 +46,10 @@ export class Limits {
   #look(): string | undefined {
     const bytes = traceBytes(this.#file);
     if (bytes >= this.#traceBytesMax)
-      return `the trace has reached the size that it may have (${shortSizeText(this.#traceBytesMax)}); allow it more, or record a shorter run`;
+      return `the trace has reached its size limit (${shortSizeText(this.#traceBytesMax)}); raise the limit or record a shorter run`;
     const free = this.#freeBytes(dirname(this.#file));
     if (free < this.#freeBytesMin)
-      return `only ${shortSizeText(free)} are left on the disk of ${this.#file}, and ${shortSizeText(this.#freeBytesMin)} are kept free; make room, or record elsewhere`;
+      return `only ${shortSizeText(free)} is left on the disk that holds ${this.#file}, and ${shortSizeText(this.#freeBytesMin)} must stay free; free up space or record to another disk`;
     return undefined;
   }
 }

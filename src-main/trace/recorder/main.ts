@@ -37,7 +37,7 @@ async function fold({ traceFile, spoolFolder, reason }: RecorderFold): Promise<v
 /** Edits a bookmark. A failure is reported to the caller and does not stop the recorder. */
 function bookmark({ id, change }: Extract<ToRecorder, { kind: 'bookmark' }>): FromRecorder {
   try {
-    if (recorder === undefined) throw new Error('Nothing is being recorded yet. Try again in a moment.');
+    if (recorder === undefined) throw new Error('Recording has not started yet. Try again in a moment.');
     recorder.bookmark(change);
     return { kind: 'bookmarked', id };
   } catch (error) {

@@ -283,13 +283,13 @@ export class MessageCopies {
   #reasonOfLoss({ sender, receiver, arrivedNs }: MessageCopy, sentNs: Nanoseconds): string {
     const gone = this.#absences.some(({ node, atNs }) => node === receiver && atNs >= (arrivedNs ?? sentNs));
     if (arrivedNs !== null)
-      return gone ? `${receiver} was gone before it took it in` : 'the run ended before it was taken in';
+      return gone ? `${receiver} went down before processing it` : 'the run ended before it was processed';
     for (const { node, peer, atNs } of this.#linksDown) {
       if (atNs < sentNs) continue;
       const ofThis = (node === sender && peer === receiver) || (node === receiver && peer === sender);
-      if (ofThis) return `the connection between ${sender} and ${receiver} broke`;
+      if (ofThis) return `the connection between ${sender} and ${receiver} was lost`;
     }
-    return gone ? `${receiver} was gone` : 'the run ended while it was under way';
+    return gone ? `${receiver} was down` : 'the run ended while it was in flight';
   }
 
   /** Loads the link and process events that an earlier recorder wrote to the same file. */
