@@ -144,7 +144,7 @@ class HistoryImport {
     this.#job.spools.close();
     const header = importedHeader(this.#job, {
       format: this.#format,
-      protocol: 'not known',
+      protocol: 'unknown',
       nodes: [],
       startedAt: this.#clock.startedAt,
       lines: this.#ops,

@@ -40,7 +40,7 @@ export function importedHeader(job: ImportJob, origin: Origin): RunHeader {
     startedAt: startedAt ?? job.now,
     scenario: null,
     versions: { 'quorum-lab': job.labVersion, 'imported from': format },
-    machine: { os: 'not known', cpu: 'not known', cores: 0 },
+    machine: { os: 'unknown', cpu: 'unknown', cores: 0 },
     coverage: formatCoverage(format, hasTimestamps),
   };
 }
