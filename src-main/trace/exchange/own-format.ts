@@ -1,6 +1,7 @@
 /**
- * Our own ndjson: everything that a trace holds, a line each. The first line says whose it is, then come the events in their
- * order, then what was noted about the run, and the last line says how many there were, so that a file cut short is known for one.
+ * The lab's own NDJSON format, which holds everything in a trace. The first line is the header, followed by
+ * the events in order and then the findings and bookmarks. The last line gives the event count, so that a
+ * truncated file can be detected.
  */
 import { z } from 'zod';
 import type { EventPayload, TraceEvent } from '../model/events.ts';
@@ -14,11 +15,11 @@ export const OWN_FORMAT = 'quorum-lab/trace';
 /** Version 2 adds the coverage, and the events and fields of trace version 6. */
 export const OWN_VERSION = 2;
 
-/** Tables whose rows nobody can work out from the events. */
+/** The tables whose rows cannot be derived from the events. */
 export const NOTED_TABLES = ['finding', 'bookmark'] as const;
 export type NotedTable = (typeof NOTED_TABLES)[number];
 
-/** A row of a noted table; the integer key of the row is not part of it. */
+/** A row of one of the {@link NOTED_TABLES}, without its integer key. */
 export type NotedRow = Readonly<Record<string, string | number | null>>;
 
 const text = z.string().max(65_536);
@@ -72,7 +73,7 @@ export function writeOwnFormat(from: TraceSource, output: Output): void {
   output.write(`${JSON.stringify({ end: OWN_FORMAT, events })}\n`);
 }
 
-/** The payload stands by itself, as it was recorded. */
+/** Formats an event. The payload is nested under `event`, exactly as it was recorded. */
 function eventLine({ source, incarnation, seq, atNs, step, cause, ...payload }: TraceEvent): string {
   const head = { id: eventId({ source, incarnation, seq }), atNs, step, cause };
   return JSON.stringify({ ...head, event: payload as EventPayload });
@@ -86,7 +87,10 @@ function* notedRows({ trace, redaction }: TraceSource, table: NotedTable): Gener
   }
 }
 
-/** Rules and events are named by the lab; all else was worded for this run, or by somebody. */
+/**
+ * The columns that the lab generates and that need no redaction. All others may contain run-specific or
+ * user-written text.
+ */
 const KEPT_COLUMNS: ReadonlySet<string> = new Set(['rule', 'id', 'created_at']);
 
 function redactedRow(row: NotedRow, redaction: Redaction): NotedRow {
@@ -100,7 +104,7 @@ function redactedRow(row: NotedRow, redaction: Redaction): NotedRow {
   );
 }
 
-/** A finding's detail names the events that show it. */
+/** Redacts a finding's detail, keeping the references to its events. */
 function redactedDetail(detail: string, redaction: Redaction): string {
   try {
     return JSON.stringify(redaction.tree(JSON.parse(detail)));

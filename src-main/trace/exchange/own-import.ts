@@ -1,4 +1,4 @@
-/** Takes our own ndjson back, without loss: see `own-format.ts`. */
+/** Imports the lab's own NDJSON format without loss. See {@link writeOwnFormat}. */
 import { hasAssumedTerms, isTermAssumed } from '../migrate/assumed-terms.ts';
 import { readCoverage } from '../model/coverage.ts';
 import type { EventKind, EventPayload, TraceEvent } from '../model/events.ts';
@@ -22,7 +22,7 @@ const NOTED_ROWS_MAX = 100_000;
 
 type Gap = Extract<TraceEvent, { kind: 'gap' }>;
 
-/** @throws ExchangeRefused that names file, line and field */
+/** @throws ExchangeRefused with the file, line and field at fault. */
 export function importOwnFormat(job: ImportJob): ImportedRun {
   const { file } = job;
   const lines = readLines(file, { lineBytesMax: LINE_BYTES_MAX, progress: job.progress });
@@ -83,7 +83,7 @@ function readHeader(file: string, { number }: Line, fields: Fields): OwnHeader {
   throw refused(file, number, `is no header of an exported trace${place}: ${issue?.message ?? ''}`, AGAIN);
 }
 
-/** @param marksTerms whether this is an older export of server logs, whose assumed terms are not marked yet */
+/** @param marksTerms True for an older export of server logs, whose assumed terms are not marked yet. */
 function takeEvent(job: ImportJob, { number }: Line, fields: Fields, marksTerms: boolean): void {
   const { id, atNs, step, cause, event } = fields;
   const flaw =

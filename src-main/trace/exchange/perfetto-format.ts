@@ -1,7 +1,7 @@
 /**
- * Trace events in JSON (the "Trace Event Format" of Chrome), for ui.perfetto.dev and chrome://tracing. A node is a process, with one
- * track for what it is and one for its messages, and counters for its term and its log; the cluster is a process of its own, with
- * elections, faults and operations. A message is an arrow from its sending to its receipt.
+ * Exports to Chrome's JSON Trace Event Format, for ui.perfetto.dev and chrome://tracing. Each node is a
+ * process with a track for its role, a track for its messages, and counters for its term and log. The cluster
+ * is a separate process with elections, faults and operations. Each message is an arrow from send to receipt.
  */
 import { createHash } from 'node:crypto';
 import type { NodeId, Term } from '../../consensus/replica.ts';
@@ -23,13 +23,13 @@ import type { TraceSource } from './exporting.ts';
 import type { Output } from './output-file.ts';
 
 const CLUSTER = 1;
-/** Threads are known by their number alone, whatever process they are of. */
+/** Offsets of thread ids from the process id. Thread ids must be unique across all processes. */
 const ROLE = 0;
 const MESSAGES = 1;
 
 interface Known {
   readonly pid: number;
-  /** What it is, as its track says; undefined before it has begun. */
+  /** The role or status that the node's track shows. Undefined before the node starts. */
   shown: string | undefined;
   term: number;
   commit: number;
@@ -56,7 +56,7 @@ class TraceEvents {
   readonly #words;
   readonly #state;
   readonly #known = new Map<NodeId, Known>();
-  /** Fault that lasts -> its type. */
+  /** The type of each active fault, by fault id. */
   readonly #faultTypes = new Map<string, string>();
 
   constructor(from: TraceSource, output: Output) {
@@ -145,7 +145,7 @@ class TraceEvents {
     if (isNode(about)) this.#node(about, event.atNs);
   }
 
-  /** Whatever lasts still, lasts to the end. */
+  /** Closes all open slices and faults at the end of the trace. */
   end(atNs: Nanoseconds): void {
     for (const known of this.#known.values()) {
       if (known.shown !== undefined) this.#slice('E', known, known.shown, atNs);
@@ -172,7 +172,7 @@ class TraceEvents {
     }
   }
 
-  /** `{ term: 5 }`, `{ ballot: '5.n2' }`. */
+  /** Returns the term as an argument, such as `{ term: 5 }` or `{ ballot: '5.n2' }`. */
   #numbered(term: Term): object {
     return { [this.#words.term]: cellOf(this.#words, term) };
   }
@@ -198,7 +198,7 @@ class TraceEvents {
     this.#write({ name, cat, ph, id, pid: CLUSTER, tid: CLUSTER, ts: atNs, args });
   }
 
-  /** An asynchronous event ends under the name that it began with. */
+  /** Ends a fault. An async event must end with the same name that it started with. */
   #endFault(fault: string, atNs: Nanoseconds): void {
     const type = this.#faultTypes.get(fault);
     if (type !== undefined) this.#async('e', 'fault', fault, type, atNs);
@@ -232,12 +232,12 @@ interface TimedEvent {
   readonly [field: string]: unknown;
 }
 
-/** `splitVotes`, from `split votes`. */
+/** Converts a phrase to camel case: `split votes` becomes `splitVotes`. */
 function fieldOf(words: string): string {
   return words.replaceAll(/ \w/g, (begin) => begin.slice(1).toUpperCase());
 }
 
-/** Digits, not a quotient: thousandths keep their value. */
+/** Formats nanoseconds as microseconds. The digits are assembled as text to avoid rounding. */
 function microseconds(atNs: Nanoseconds): string {
   return `${Math.floor(atNs / 1_000)}.${String(atNs % 1_000).padStart(3, '0')}`;
 }
@@ -247,7 +247,7 @@ function shownAs({ status, role }: NodeState, { roles }: ProtocolWords): string 
   return status === 'running' ? roles[role] : status;
 }
 
-/** Both ends of an arrow work it out from the message's id, so that nothing need be remembered in between. */
+/** Derives a flow id from the message id, so that both ends of an arrow agree without shared state. */
 function flowId(message: string): string {
   return `0x${createHash('sha1').update(message).digest('hex').slice(0, 15)}`;
 }

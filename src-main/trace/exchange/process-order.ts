@@ -1,4 +1,4 @@
-/** The calls of each process of a history with their ends: a process does one thing after the other. */
+/** Pairs each invocation in a history with its completion. A process runs one operation at a time. */
 import type { HistoryOp } from './history-line.ts';
 import { refused } from './json-line.ts';
 import type { ExchangeRefused } from './output-file.ts';
@@ -9,7 +9,7 @@ export interface Begun<Note> {
   readonly note: Note;
 }
 
-/** Clients are numbered; the nemesis has a name. */
+/** True for a client operation. Clients have numbers, whereas the nemesis has a name. */
 export function isClient({ process }: HistoryOp): boolean {
   return /^-?\d{1,15}$/.test(process);
 }
@@ -17,21 +17,25 @@ export function isClient({ process }: HistoryOp): boolean {
 export class ProcessOrder<Note> {
   readonly #file: string;
   readonly #open = new Map<string, Begun<Note>>();
-  /** The line on which the last call of each process ended. */
+  /** The line on which each process's last call completed. */
   readonly #ended = new Map<string, number>();
-  /** The last time that each process told. */
+  /** The last timestamp of each process. */
   readonly #times = new Map<string, { readonly timeNs: number; readonly line: number }>();
 
   constructor(file: string) {
     this.#file = file;
   }
 
-  /** Calls that have not ended. */
+  /** The calls that have not completed. */
   get open(): Iterable<Begun<Note>> {
     return this.#open.values();
   }
 
-  /** @throws ExchangeRefused where the process has a call under way */
+  /**
+   * Records an invocation.
+   *
+   * @throws ExchangeRefused if the process already has a call in flight.
+   */
   begin(op: HistoryOp, line: number, note: Note): void {
     this.#demandTime(op, line);
     const { process } = op;
@@ -42,8 +46,10 @@ export class ProcessOrder<Note> {
   }
 
   /**
-   * The call that ends. undefined: none does, because a process may say again that it does not know what became of the last one.
-   * @throws ExchangeRefused where there is none to end
+   * Records a completion and returns the matching invocation. Returns undefined for an `info` without one,
+   * because a process may report an unknown outcome twice.
+   *
+   * @throws ExchangeRefused if any other completion has no matching invocation.
    */
   end(op: HistoryOp, line: number): Begun<Note> | undefined {
     this.#demandTime(op, line);
@@ -65,7 +71,7 @@ export class ProcessOrder<Note> {
     return begun;
   }
 
-  /** Histories are put together from several clocks; each of them goes on. */
+  /** Requires time to be monotonic within each process. Different processes may use different clocks. */
   #demandTime({ process, timeNs }: HistoryOp, line: number): void {
     if (timeNs === undefined) return;
     const before = this.#times.get(process);

@@ -1,4 +1,4 @@
-/** Finds out what a file from elsewhere is, by what stands in it. */
+/** Detects the format of an external file from its contents. */
 import { commandText } from '../../runtime/started-as.ts';
 import { IMPORT_FORMATS, isHistoryFormat } from '../model/exchange-formats.ts';
 import type { HistoryFormat, ImportFormat } from '../model/exchange-formats.ts';
@@ -10,11 +10,13 @@ import { systemOf } from './server-logs/log-system.ts';
 
 interface Signs {
   readonly format: ImportFormat;
-  /** All of these stand in it; objects and maps may go on for several lines. */
+  /**
+   * Patterns that must all match. They can match different lines, because objects and maps may span several.
+   */
   readonly marks: readonly RegExp[];
 }
 
-/** Other programs write the fields of an object in another order, and spaces between them. */
+/** The patterns allow for other programs writing fields in a different order and with extra spaces. */
 const SIGNS: readonly Signs[] = [
   { format: 'ndjson', marks: [new RegExp(String.raw`^\{.*"format"\s*:\s*"${OWN_FORMAT}"`)] },
   { format: 'etcd-ndjson', marks: [/"nid"\s*:/, /"name"\s*:/, /"state"\s*:/] },
@@ -30,24 +32,30 @@ const IN_JSON: ReadonlySet<ImportFormat> = new Set([
   'etcd-operations',
   'jepsen-json',
 ]);
-/** What Jepsen logs before its clients begin may be long. */
+/** Matches any Jepsen log line, because the log may be long before the first client operation. */
 const LOGGED_BY_JEPSEN = /\b(?:INFO|WARN|ERROR)\b.*\bjepsen\.[a-z]|"logger_name"\s*:\s*"jepsen\./;
-/** What a checker says stands in results; they quote operations as well, but later. */
+/** Matches a Jepsen results file. Such files also quote operations, but only after this marker. */
 const CHECKED_BY_JEPSEN = /^[\s{(].*:valid\?\s|^:valid\?\s/;
 
-/** Lines that are looked at. */
+/** The maximum number of lines to examine. */
 const LOOKED_AT_MAX = 2_000;
 const LINE_BYTES_MAX = 64 * 1024 * 1024;
-/** The kind shows near the beginning of a line, which may be a whole history. */
+/**
+ * The number of characters to examine per line. One line may hold a whole history, but its start reveals the
+ * format.
+ */
 const HEAD_LENGTH_MAX = 64 * 1024;
 
-/** What can be read, for whoever brings something else. */
+/** The supported formats, for error messages. */
 const HISTORIES =
   'a log of Jepsen or its history.txt, a history of Jepsen, Maelstrom or Elle in EDN or JSON, the operations of etcd’s robustness tests';
 const TRACES =
   'our own ndjson, a trace of etcd-io/raft, a trace of CCF’s consensus, logs of the servers of etcd, Consul, Nomad or Vault';
 
-/** Somebody's word counts between kinds of text, which may look alike. JSON is never anything else. */
+/**
+ * Chooses between the detected and the specified format. The user's choice wins among text formats, which can
+ * look alike. If either is JSON, the detected format wins.
+ */
 function decided<Format extends ImportFormat>(
   shown: Format | undefined,
   named: Format | undefined,
@@ -57,9 +65,9 @@ function decided<Format extends ImportFormat>(
 }
 
 /**
- * What the file shows to be, or what somebody says it is.
+ * Returns the format to import the file as, based on its contents and on the format that the user specified.
  *
- * @throws ExchangeRefused that names what would be accepted
+ * @throws ExchangeRefused with the list of supported formats.
  */
 export function formatOf(file: string, named: ImportFormat | undefined): ImportFormat {
   const format = decided(recognised(file), named);
@@ -69,7 +77,11 @@ export function formatOf(file: string, named: ImportFormat | undefined): ImportF
   );
 }
 
-/** The same of a history. @throws ExchangeRefused also for a trace, which tells of nodes */
+/**
+ * Like {@link formatOf}, but accepts only client histories.
+ *
+ * @throws ExchangeRefused also if the file is a trace of nodes.
+ */
 export function historyFormatOf(file: string, named: HistoryFormat | undefined): HistoryFormat {
   const shown = recognised(file);
   if (shown !== undefined && !isHistoryFormat(shown))
@@ -83,7 +95,11 @@ export function historyFormatOf(file: string, named: HistoryFormat | undefined):
   );
 }
 
-/** undefined: it is none of those that can be read, or does not say so. @throws ExchangeRefused for a file that is no text */
+/**
+ * Returns the detected format, or undefined if none is recognised.
+ *
+ * @throws ExchangeRefused if the file is not text.
+ */
 function recognised(file: string): ImportFormat | undefined {
   const signs = SIGNS.map(({ format, marks }) => ({ format, missing: new Set(marks) }));
   let lines = 0;

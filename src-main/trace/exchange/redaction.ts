@@ -1,7 +1,7 @@
 /**
- * Takes out of a trace what must not leave the house. Every text that somebody wrote, or that a machine says of itself, gives way
- * to a keyed hash: equal ones stay equal within one export, so that checks still compare and links still lead; the key is thrown
- * away with the export, so that nobody can look a value up by guessing it.
+ * Removes sensitive data from a trace. All user-written text and machine details are replaced with a keyed
+ * hash. Equal values stay equal within one export, so checks and links still work. The key is discarded after
+ * the export, so values cannot be recovered by guessing.
  */
 import { createHmac, randomBytes } from 'node:crypto';
 import { decodeCommand, isBadCommand } from '../../consensus/kv/command.ts';
@@ -13,13 +13,13 @@ import { flawOfFields, isEventId, redactedFields } from './form.ts';
 
 const HASH_DIGITS = 16;
 const SENTENCE_LENGTH_MAX = 1_000;
-/** Names that the lab itself gives its clients. */
+/** Matches the client names that the lab generates. */
 const OWN_CLIENT = /^(c\d{1,6}|console|probe|load)$/;
 const NODE = /^(n\d{1,4}|lab|load|recorder)$/;
 const WORD = /^[A-Za-z][A-Za-z0-9-]{0,39}$/;
-/** Names of fields are the protocol's own; what looks otherwise may be somebody's key. */
+/** Matches field names of the protocol. Any other name may be a user's key. */
 const FIELD = /^[a-z][A-Za-z]{0,39}$/;
-/** Under these names stand words of the lab's own wherever they occur. */
+/** The fields whose values are always keywords of the lab. */
 const WORD_FIELDS: ReadonlySet<string> = new Set([
   'kind',
   'node',
@@ -37,14 +37,14 @@ const WORD_FIELDS: ReadonlySet<string> = new Set([
   'role',
   'status',
   'state',
-  // The type of a message that was rejected.
+  // The type of a rejected message.
   'what',
-  // How an event is known.
+  // The provenance of an event.
   'via',
 ]);
-/** Those of them that name a node. */
+/** The subset of `WORD_FIELDS` that hold a node name. */
 const PLACE_FIELDS: ReadonlySet<string> = new Set(['node', 'to', 'from', 'peer', 'as']);
-/** Nodes, and lists and sets of them. */
+/** The fields that hold a node, or a list or set of nodes. */
 const NODE_FIELDS: ReadonlySet<string> = new Set([
   'id',
   'votedFor',
@@ -64,24 +64,24 @@ const NODE_FIELDS: ReadonlySet<string> = new Set([
 
 const EVENT_FIELDS: ReadonlySet<string> = new Set(['event', 'events', 'cause']);
 
-/** One for each export; two exports of the same trace have nothing in common. */
+/** Redacts one export. Each instance has its own key, so two exports of the same trace share no hashes. */
 export class Redaction {
   readonly #key = randomBytes(32);
-  /** Names that members of other systems gave themselves, often those of machines -> `n1`… */
+  /** Maps the member names of external systems, which are often host names, to `n1`, `n2` and so on. */
   readonly #nodes: ReadonlyMap<NodeId, NodeId>;
   readonly #named: RegExp | undefined;
 
-  /** @param nodes every node of the run */
+  /** @param nodes Every node of the run. */
   constructor(nodes: readonly NodeId[] = []) {
     const foreign = nodes.filter((node) => !NODE.test(node));
     const numbers = nodes.map((_node, at) => `n${at + 1}`).filter((name) => !nodes.includes(name));
     this.#nodes = new Map(foreign.map((node, at) => [node, numbers[at] ?? `n${nodes.length + at + 1}`]));
-    // The longest first: one name may begin with another.
+    // Try the longest names first, because one name may be a prefix of another.
     const names = [...foreign].sort((a, b) => b.length - a.length).join('|');
     this.#named = names === '' ? undefined : new RegExp(`(?<![\\w-])(?:${names})(?![\\w-])`, 'g');
   }
 
-  /** The lab's own names of nodes stay. */
+  /** Redacts a node name. Names that the lab generated are kept. */
   node(name: NodeId): NodeId {
     return this.#nodes.get(name) ?? name;
   }
@@ -95,12 +95,12 @@ export class Redaction {
     return `#${createHmac('sha256', this.#key).update(text).digest('hex').slice(0, HASH_DIGITS)}`;
   }
 
-  /** The lab's own names of clients stay. */
+  /** Redacts a client name. Names that the lab generated are kept. */
   client(name: string): string {
     return OWN_CLIENT.test(name) ? name : this.hash(name);
   }
 
-  /** `client/number`. */
+  /** Redacts an operation id of the form `client/number`. */
   operation(id: string): string {
     const slash = id.lastIndexOf('/');
     const number = id.slice(slash + 1);
@@ -108,7 +108,10 @@ export class Redaction {
     return `${this.client(id.slice(0, slash))}/${number}`;
   }
 
-  /** A key-value command stays one, over hashed key and values; so does a configuration; anything else becomes a hash. */
+  /**
+   * Redacts the contents of a log entry. Key-value commands and configurations keep their structure, with
+   * sensitive parts hashed. Anything else is hashed as a whole.
+   */
   command(text: string): string {
     if (text === '') return '';
     const command = decodeCommand(text);
@@ -127,9 +130,12 @@ export class Redaction {
     return JSON.stringify(redactedFields(EVENT_FORMS.configuration, fields, this)['configuration']);
   }
 
-  /** A sentence of the protocol: words, numbers and nodes. What looks like a path, an address or a quotation in it does not stay. */
+  /**
+   * Redacts a sentence generated by the protocol. Anything that looks like a path, an address or a quotation
+   * is hashed.
+   */
   sentence(text: string): string {
-    // No sentence of ours is so long; and looking for paths in it would take long.
+    // The lab never generates a sentence this long, and searching it for paths would be slow.
     if (text.length > SENTENCE_LENGTH_MAX) return this.hash(text);
     const named = this.#named === undefined ? text : text.replaceAll(this.#named, (name) => this.node(name));
     return named
@@ -140,7 +146,10 @@ export class Redaction {
       });
   }
 
-  /** Nothing is known of such an object: numbers stay, and the lab's own words where they are expected. */
+  /**
+   * Redacts a value of unknown structure. Numbers are kept, as are the lab's keywords in fields that expect
+   * them.
+   */
   tree(value: unknown, name = ''): unknown {
     if (typeof value === 'string') return this.#leaf(value, name);
     if (Array.isArray(value)) return value.map((item) => this.tree(item, name));
@@ -163,7 +172,7 @@ export class Redaction {
   payload(payload: EventPayload): EventPayload {
     const { kind, ...fields } = payload;
     const forms = EVENT_FORMS[kind];
-    // A value that is not of its form is of none that could be trusted.
+    // If a field does not match its schema, treat the whole payload as untrusted.
     const shown =
       flawOfFields(forms, fields) === undefined
         ? redactedFields(forms, fields, this)
@@ -171,7 +180,7 @@ export class Redaction {
     return { kind, ...shown } as EventPayload;
   }
 
-  /** Under another id: it is another trace. */
+  /** Redacts the run header. It gets a new run id, because the result is a different trace. */
   header(header: RunHeader, runId: string): RunHeader {
     const { os, cpu, cores } = header.machine;
     return {

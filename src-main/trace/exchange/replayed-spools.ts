@@ -1,6 +1,6 @@
 /**
- * Spools written anew from events that were recorded before, for a recorder to make a trace of them: so the tables of an imported trace
- * come from the same code as those of a run.
+ * Writes previously recorded events to new spools for the recorder, so that imported traces are built by the
+ * same code as recorded ones.
  */
 import { appendFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -21,25 +21,25 @@ export interface ReplayedEvent {
 
 const FRAME_CHARACTERS = 256 * 1024;
 const INCARNATIONS_MAX = 20_000;
-/** Events of one incarnation that wait for one with a lower number. */
+/** The limit on events of one incarnation that are buffered until a lower sequence number arrives. */
 const WAITING_MAX = 100_000;
 
 interface Spool {
   readonly file: string;
   next: number;
-  /** Number of the first event of the frame that is being filled. */
+  /** The sequence number of the first event in the current frame. */
   from: number;
   pending: string;
   readonly waiting: Map<number, ReplayedEvent>;
-  /** Numbers that the trace itself says are missing: first -> last. */
+  /** The ranges of sequence numbers that the trace declares missing, as a map from first to last. */
   readonly gaps: Map<number, number>;
 }
 
-/** What cannot be replayed: the message names the events. */
+/** Thrown when events cannot be replayed. The message identifies them. */
 export class ReplayRefused extends Error {}
 
 export class ReplayedSpools {
-  /** Events handed over, those that wait for others included. */
+  /** The number of events received, including buffered ones. */
   taken = 0;
   readonly #folder: string;
   readonly #spools = new Map<string, Spool>();
@@ -48,7 +48,12 @@ export class ReplayedSpools {
     this.#folder = folder;
   }
 
-  /** Events of one incarnation may come in any order, as long as none is missing but what `gap` tells of before. @throws ReplayRefused */
+  /**
+   * Adds an event. Events of one incarnation may arrive in any order, but missing ones must be declared with
+   * `gap` first.
+   *
+   * @throws ReplayRefused
+   */
   take(event: ReplayedEvent): void {
     const spool = this.#spool(event.source, event.incarnation);
     this.taken++;
@@ -67,18 +72,22 @@ export class ReplayedSpools {
     }
   }
 
-  /** These numbers were given to events that nobody recorded. */
+  /** Declares that the events with these sequence numbers were not recorded. */
   gap(source: string, incarnation: number, fromSeq: number, toSeq: number): void {
     if (toSeq >= fromSeq) this.#spool(source, incarnation).gaps.set(fromSeq, toSeq);
   }
 
-  /** Number of the newest event of an incarnation. */
+  /** Returns the sequence number of the latest event of an incarnation. */
   lastSeq(source: string, incarnation: number): number {
     const spool = this.#spools.get(spoolFileName(source, incarnation));
     return spool === undefined ? 0 : spool.next - 1;
   }
 
-  /** @throws ReplayRefused when events are missing */
+  /**
+   * Flushes all spools.
+   *
+   * @throws ReplayRefused if events are missing.
+   */
   close(): void {
     for (const spool of this.#spools.values()) {
       const [first] = spool.waiting.values();
@@ -128,10 +137,10 @@ export class ReplayedSpools {
   }
 }
 
-/** Each frame stands here until it is written: a buffer of its own for each would pile up outside of V8's heap. */
+/** A shared buffer for frames. Allocating one per frame would accumulate memory outside the V8 heap. */
 let scratch = Buffer.alloc(2 * FRAME_CHARACTERS);
 
-/** Good until the next one is made. */
+/** Encodes a frame. The result is valid only until the next call. */
 function frameOf(body: string): Buffer {
   const end = FRAME_HEAD_BYTES + Buffer.byteLength(body);
   if (end > FRAME_BODY_BYTES_MAX) throw new ReplayRefused('an event is longer than any can be');

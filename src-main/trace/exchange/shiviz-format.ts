@@ -1,6 +1,7 @@
 /**
- * A log for ShiViz (github.com/DistributedClocks/shiviz). Its first line is the expression that reads the others, its second one,
- * which would part several executions, is empty: so ShiViz takes them when the file is chosen there. Every event is a line.
+ * Exports a log for ShiViz (github.com/DistributedClocks/shiviz), with one event per line. As ShiViz expects
+ * of an uploaded file, the first line is the regular expression that parses the events, and the second, the
+ * delimiter between executions, is empty.
  */
 import { describeEvent } from '../model/describe.ts';
 import type { EventKind } from '../model/events.ts';
@@ -14,7 +15,7 @@ import { VectorClocks } from './vector-clocks.ts';
 const SHIVIZ_EXPRESSION =
   '(?<host>\\S+) (?<clock>\\{[^}]*\\}) (?<time>\\d+) (?<id>\\S+) (?<kind>\\S+) (?<event>.*)';
 
-/** What happens within a node all the time and says nothing of what caused what. */
+/** Frequent node-internal events that add no causal information. */
 const LEFT_OUT: ReadonlySet<EventKind> = new Set<EventKind>([
   'arrive',
   'timer-armed',

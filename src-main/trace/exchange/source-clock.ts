@@ -1,19 +1,22 @@
-/** Numbers and times for events of a file that has none of its own, or gives each line a wall clock. The order of the lines stays. */
+/**
+ * Assigns sequence numbers and trace times to the events of an imported file, whose lines have wall-clock
+ * times or none. The order of the lines is preserved.
+ */
 import type { EventId, EventPayload, Nanoseconds } from '../model/events.ts';
 import { loggedNs } from './logged-time.ts';
 import type { ReplayedEvent, ReplayedSpools } from './replayed-spools.ts';
 
-/** Between two lines that carry no time. */
+/** The interval between lines that have no timestamp. */
 const STEP_NS = 1_000_000;
 const NS_MAX = 2 ** 52;
 
 export class SourceClock {
-  /** Whether the lines carry times. */
+  /** True if the lines have timestamps. */
   timed = false;
   readonly #spools: ReplayedSpools;
   readonly #incarnations = new Map<string, number>();
   readonly #numbers = new Map<string, number>();
-  /** Since 1970. */
+  /** The Unix time of the first line. */
   #firstNs: bigint | undefined;
   #nowNs: Nanoseconds = 0;
   #lines = 0;
@@ -22,13 +25,20 @@ export class SourceClock {
     this.#spools = spools;
   }
 
-  /** Wall clock of the first line, ISO 8601, where the lines carry times since 1970. */
+  /**
+   * The wall-clock time of the first line in ISO 8601 format, or undefined if the lines have no absolute
+   * times.
+   */
   get startedAt(): string | undefined {
     if (this.#firstNs === undefined) return undefined;
     return new Date(Number(this.#firstNs / 1_000_000n)).toISOString();
   }
 
-  /** A line begins. @param logged when, as its logger wrote it, if it says so */
+  /**
+   * Advances to the next line.
+   *
+   * @param logged The line's timestamp as its logger wrote it, if any.
+   */
   line(logged: unknown): void {
     this.#lines++;
     const ns = loggedNs(logged);
@@ -39,7 +49,11 @@ export class SourceClock {
     } else this.#moveTo(this.#lines === 1 ? 0 : this.#nowNs + STEP_NS);
   }
 
-  /** A line begins that is so long after the start. @param startSeconds when that was, since 1970, if it says so */
+  /**
+   * Advances to a line at `atNs` after the start.
+   *
+   * @param startSeconds The Unix time of the start, if known.
+   */
   lineAt(atNs: Nanoseconds, startSeconds?: number): void {
     this.#lines++;
     this.#firstNs ??= loggedNs(startSeconds);
@@ -47,13 +61,13 @@ export class SourceClock {
     this.#moveTo(atNs);
   }
 
-  /** The source starts, or starts again. */
+  /** Starts a new incarnation of the source. */
   begin(source: string): void {
     this.#incarnations.set(source, this.incarnationOf(source) + 1);
     this.#numbers.set(source, 0);
   }
 
-  /** Something happened at the source that the file lacks. */
+  /** Records a gap for something that happened at the source but is missing from the file. */
   miss(source: string): void {
     const { incarnation, seq } = this.#next(source);
     this.#spools.gap(source, incarnation, seq, seq);
@@ -66,7 +80,7 @@ export class SourceClock {
     });
   }
 
-  /** 0 before it has started. */
+  /** Returns the source's current incarnation, or 0 if it has not started. */
   incarnationOf(source: string): number {
     return this.#incarnations.get(source) ?? 0;
   }
@@ -77,7 +91,10 @@ export class SourceClock {
     return `${source}/${incarnation}/${seq}`;
   }
 
-  /** An event happens now of which later lines tell what it was. Until the answer is called, the source's next events wait. */
+  /**
+   * Reserves an event now, for a payload that later lines will reveal. The source's later events are buffered
+   * until the returned function is called.
+   */
   recordLater(source: string): (payload: EventPayload) => void {
     const at = this.#next(source);
     return (payload) => this.#spools.take({ source, ...at, cause: null, json: JSON.stringify(payload) });
@@ -87,11 +104,11 @@ export class SourceClock {
     if (!this.#incarnations.has(source)) this.begin(source);
     const seq = (this.#numbers.get(source) ?? 0) + 1;
     this.#numbers.set(source, seq);
-    // One nanosecond an event: events of one moment would be put in another order, by the names of their sources.
+    // Advance by 1 ns per event, because events with equal timestamps would be reordered by source name.
     return { incarnation: this.incarnationOf(source), seq, atNs: this.#nowNs++, step: this.#lines };
   }
 
-  /** Clocks of lines may go back a little; the order of the lines does not. */
+  /** Advances the clock. Timestamps in the file may go back slightly, but the trace time never does. */
   #moveTo(atNs: Nanoseconds): void {
     if (atNs < NS_MAX) this.#nowNs = Math.max(this.#nowNs, atNs);
   }

@@ -1,20 +1,20 @@
-/** Folders in which a test tool stored what came of its runs, and the file among it that tells what the clients did. */
+/** Finds the history file in a test tool's output folder. */
 import { readdirSync, realpathSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { ExchangeRefused } from './output-file.ts';
 
 export interface Found {
-  /** Several only where each client wrote its own. */
+  /** The history files. There are several only if each client wrote its own. */
   readonly files: readonly [string, ...string[]];
-  /** The run and the file, as people know it: `etcd/20260301T000211/history.edn`. */
+  /** A display name for the run and the file, such as `etcd/20260301T000211/history.edn`. */
   readonly name: string;
-  /** Runs among which this is the newest. */
+  /** The number of runs found, of which this is the newest. */
   readonly runs: number;
 }
 
-/** The first that there is. A log leaves out times and much else. */
+/** The history files, in order of preference. The log is last because it omits times and other details. */
 const HISTORIES = ['history.edn', 'history.txt', 'history.json', 'jepsen.log'] as const;
-/** `store`, the name of a test, the time of a run. */
+/** The search depth for the layout `store/<test name>/<run time>`. */
 const DEPTH_MAX = 2;
 const ENTRIES_MAX = 10_000;
 
@@ -22,9 +22,13 @@ export function isFolder(file: string): boolean {
   return statSync(file, { throwIfNoEntry: false })?.isDirectory() === true;
 }
 
-/** @throws ExchangeRefused that says what was looked for */
+/**
+ * Finds the history of the newest run in a folder.
+ *
+ * @throws ExchangeRefused with the file names that were searched for.
+ */
 export function findHistory(folder: string): Found {
-  // `latest` is a link to the run, which has a name of its own.
+  // Resolve links, because `latest` points to a run folder with its own name.
   const runs = runsIn(realpathSync(folder), DEPTH_MAX);
   const newest = runs.toSorted(byTime).at(-1);
   if (newest === undefined)
@@ -38,7 +42,7 @@ type Run = Omit<Found, 'runs'>;
 
 function runsIn(folder: string, depth: number): readonly Run[] {
   const entries = readdirSync(folder, { withFileTypes: true }).slice(0, ENTRIES_MAX);
-  // A test that was cut short leaves an empty one behind, and its log.
+  // Skip empty files. An aborted test leaves an empty history next to its log.
   const history = HISTORIES.find((name) => sizeOf(path.join(folder, name)) > 0);
   const place = [path.basename(path.dirname(folder)), path.basename(folder)].filter(Boolean).join('/');
   if (history !== undefined) return [{ files: [path.join(folder, history)], name: `${place}/${history}` }];
@@ -48,7 +52,7 @@ function runsIn(folder: string, depth: number): readonly Run[] {
   return depth === 0 ? [] : folders.flatMap((name) => runsIn(path.join(folder, name), depth - 1));
 }
 
-/** Each client of etcd's robustness tests has a folder. */
+/** Returns the operations files of etcd's robustness tests, which have one folder per client. */
 function operationsOf(folder: string, folders: readonly string[]): readonly string[] {
   return folders
     .filter((name) => /^client-\d+$/.test(name))
@@ -56,13 +60,13 @@ function operationsOf(folder: string, folders: readonly string[]): readonly stri
     .filter((file) => sizeOf(file) > 0);
 }
 
-/** 0 for what is no file. */
+/** Returns the file size, or 0 if the path is not a file. */
 function sizeOf(file: string): number {
   const stats = statSync(file, { throwIfNoEntry: false });
   return stats?.isFile() === true ? stats.size : 0;
 }
 
-/** Folders of runs are named after their time. */
+/** Orders runs by folder name, which is a timestamp. */
 function byTime(a: Run, b: Run): number {
   const [one, other] = [a, b].map(({ files: [file] }) => path.basename(path.dirname(file)));
   return (one ?? '') < (other ?? '') ? -1 : 1;

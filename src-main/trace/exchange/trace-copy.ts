@@ -1,4 +1,7 @@
-/** Writes a trace as a trace: one file that another Quorum Lab opens, with its findings, notes and bookmarks. */
+/**
+ * Exports a trace as a single `.qlab` file that another Quorum Lab can open, including its findings, notes
+ * and bookmarks.
+ */
 import { mkdirSync, renameSync, rmSync, statSync } from 'node:fs';
 import { reasonOf } from '../../runtime/reason.ts';
 import { labVersion } from '../../runtime/version.ts';
@@ -17,7 +20,7 @@ import { redactedTextOf, removeUnfinished, spoolFolderOf } from './unfinished.ts
 
 const STILL_RECORDED = 'exported while it was still being recorded';
 
-/** @throws ExchangeRefused or TraceRefused with a sentence for the user; nothing is left behind then */
+/** @throws ExchangeRefused or TraceRefused with a message for the user. No partial output is left behind. */
 export async function copyTrace(
   options: ExportOptions,
   progress: (at: Progress) => void,
@@ -43,11 +46,14 @@ export async function copyTrace(
   }
 }
 
-/** As of one moment, also while it is being recorded. What was deleted, such as notes, does not go along in unused pages. */
+/**
+ * Copies a consistent snapshot, even during recording. `VACUUM INTO` also drops unused pages, which could
+ * contain deleted notes.
+ */
 async function copyWhole({ traceFile, foreign = false, title, part }: ExportOptions): Promise<number> {
   const trace = new TraceConnection(traceFile, { foreign });
   try {
-    // The trace itself can only be read; this lets the copy be written.
+    // The trace itself stays read-only. This only allows the copy to be written.
     trace.database.pragma('query_only = OFF');
     trace.database.prepare('VACUUM INTO ?').run(part);
   } finally {
@@ -58,7 +64,7 @@ async function copyWhole({ traceFile, foreign = false, title, part }: ExportOpti
   return status === 'recording' ? closeCopy(part) : events;
 }
 
-/** The copy has no recorder that would close it. */
+/** Closes the copy of a trace that is still being recorded, because no recorder will. */
 async function closeCopy(part: string): Promise<number> {
   change(part, 'UPDATE run SET recorder_pid = NULL, recorder_token = NULL');
   const spools = spoolFolderOf(part);
@@ -70,7 +76,9 @@ async function closeCopy(part: string): Promise<number> {
   }
 }
 
-/** Made anew from its redacted events, so that nothing stays in it that redaction does not know. */
+/**
+ * Rebuilds the trace from its redacted events, so that it contains nothing that redaction has not processed.
+ */
 async function copyRedacted(options: ExportOptions, progress: (at: Progress) => void): Promise<number> {
   const { traceFile, foreign = false, part, freshId } = options;
   refuseWindows(traceFile, foreign);

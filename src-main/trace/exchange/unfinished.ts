@@ -1,25 +1,32 @@
-/** What an export or import leaves behind that was ended before it was done. */
+/** The temporary files of an import or export, and their removal after an interruption. */
 import { rmSync } from 'node:fs';
 import { SIDE_SUFFIXES } from '../side-files.ts';
 
-/** Where an import lays the events before they become a trace: beside it, so that whoever ends the import can remove both. */
+/**
+ * Returns the folder for an import's spools. It is next to the trace, so that both can be removed if the
+ * import is cancelled.
+ */
 export function spoolFolderOf(part: string): string {
   return `${part}.spools`;
 }
 
-/** What was compressed in the files that are imported. */
+/** Returns the folder for decompressed input files. */
 export function unpackedFolderOf(part: string): string {
   return `${part}.unpacked`;
 }
 
-/** The redacted events, from which a redacted trace is made. */
+/** Returns the path of the redacted events from which a redacted trace is built. */
 export function redactedTextOf(part: string): string {
   return `${part}.ndjson`;
 }
 
 const SIDES = ['', ...SIDE_SUFFIXES, '.making', '.making-journal'];
 
-/** @param part the name under which the file grew */
+/**
+ * Removes all temporary files of an import or export.
+ *
+ * @param part The temporary path of the output file.
+ */
 export function removeUnfinished(part: string): void {
   const text = redactedTextOf(part);
   rmSync(unpackedFolderOf(part), { recursive: true, force: true });

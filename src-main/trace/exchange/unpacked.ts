@@ -1,4 +1,4 @@
-/** Rotated logs are often compressed: they are unpacked beside the trace that is made of them, for as long as that takes. */
+/** Decompresses gzipped input, such as rotated logs, into a temporary folder next to the new trace. */
 import {
   closeSync,
   createReadStream,
@@ -16,14 +16,18 @@ import type { ImportedFile } from './exchange-messages.ts';
 import { ExchangeRefused } from './output-file.ts';
 import { unpackedFolderOf } from './unfinished.ts';
 
-/** A small file may unpack to one without end. */
+/** The limit on decompressed size, because a small file can expand enormously. */
 const BYTES_MAX = 8 * 2 ** 30;
 const NAME_LENGTH_MAX = 80;
 const GZIP = Buffer.from([0x1f, 0x8b]);
 
 export type UnpackedFile = Required<ImportedFile>;
 
-/** The files themselves, and in place of those in gzip what they hold. @param part the name under which the trace grows */
+/**
+ * Returns the input files, with each gzipped file replaced by a decompressed copy.
+ *
+ * @param part The temporary path of the trace.
+ */
 export async function unpacked(files: readonly UnpackedFile[], part: string): Promise<UnpackedFile[]> {
   const plain: UnpackedFile[] = [];
   for (const [at, given] of files.entries()) {
@@ -34,7 +38,7 @@ export async function unpacked(files: readonly UnpackedFile[], part: string): Pr
     const folder = unpackedFolderOf(part);
     mkdirSync(folder, { recursive: true });
     const name = given.name.replace(/\.gz$/i, '');
-    // What is wrong in it is said under this name, which may come from anywhere.
+    // Keep the name for error messages, but sanitise it because it is untrusted.
     const file = join(folder, `${at + 1}-${name.replace(/[^\w.-]+/g, '-').slice(-NAME_LENGTH_MAX)}`);
     await unpack(given.file, file);
     plain.push({ name, file });
@@ -45,7 +49,7 @@ export async function unpacked(files: readonly UnpackedFile[], part: string): Pr
 function isPacked(file: string): boolean {
   const head = Buffer.alloc(GZIP.length);
   try {
-    // A pipe would be waited for until somebody writes to it.
+    // Opening a pipe would block until a writer connects.
     if (!statSync(file).isFile()) return false;
     const fd = openSync(file, 'r');
     try {
@@ -54,7 +58,7 @@ function isPacked(file: string): boolean {
       closeSync(fd);
     }
   } catch {
-    // Whoever reads it says what is wrong.
+    // The code that reads the file reports the error.
     return false;
   }
   return head.equals(GZIP);

@@ -1,18 +1,18 @@
-/** Vector clocks over the events of a trace: who could know of what (Fidge, Mattern). */
+/** Computes vector clocks for the events of a trace (Fidge, Mattern). */
 import type { EventId, SourceId, TraceEvent } from '../model/events.ts';
 import { eventId } from '../model/events.ts';
 
 export type VectorClock = ReadonlyMap<SourceId, number>;
 
-/** Causes that are remembered; of a cause that is older than so many others, its effects do not know any more. */
+/** The number of recent causes to keep. An effect of an older cause loses its causal link. */
 const CAUSES_MAX = 200_000;
 
 export class VectorClocks {
   readonly #now = new Map<SourceId, Map<SourceId, number>>();
-  /** Clock of each event that another source's may follow from. */
+  /** The clocks of the events that may cause an event at another source. */
   readonly #causes = new Map<EventId, VectorClock>();
 
-  /** The clock of the event, which is the next of its source. */
+  /** Advances the source's clock and returns it. Events must be passed in order. */
   next(event: TraceEvent): VectorClock {
     const { source, cause } = event;
     let clock = this.#now.get(source);
@@ -34,7 +34,7 @@ export class VectorClocks {
   }
 }
 
-/** Whether an event of another source may name this one as its cause. */
+/** True if an event of another source may cite this event as its cause. */
 function mayCause({ kind }: TraceEvent): boolean {
   return kind === 'send' || kind === 'invoke' || kind === 'operator' || kind === 'answer';
 }

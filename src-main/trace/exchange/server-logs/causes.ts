@@ -1,4 +1,7 @@
-/** What two servers logged of one thing: a vote asked for and given, given and counted, a leader elected and followed. Pure. */
+/**
+ * Matches log lines from two servers that describe the same interaction: a vote requested and cast, a vote
+ * cast and counted, or a leader elected and followed.
+ */
 import type { NodeId, Term } from '../../../consensus/replica.ts';
 import type { Order } from './clock-bounds.ts';
 import type { Fact } from './facts.ts';
@@ -6,25 +9,33 @@ import { termBefore, type Teller } from './leaderships.ts';
 import type { Members } from './members.ts';
 import { silentOrders } from './silent-orders.ts';
 
-/** Names one thing that happened at one server and shows at another. */
+/** A key for an action of one server that is visible in another server's log. */
 export type Cause = string;
 
-/** A request for a vote. `term`: the one that is asked about, which a pre-candidate has not entered. */
+/**
+ * Returns the key of a vote request. `term` is the candidate's current term; a pre-vote is for the next one.
+ */
 function requestOf(candidate: NodeId, voter: NodeId, term: Term, isPre: boolean): Cause {
   return `${isPre ? term + 1 : term} ${candidate} ${isPre ? 'sounds out' : 'asks'} ${voter}`;
 }
 
-/** The answer to it. */
+/** Returns the key of a vote reply. */
 export function answerOf(voter: NodeId, candidate: NodeId, term: Term, isPre: boolean): Cause {
   return `${isPre ? term + 1 : term} ${voter} ${isPre ? 'promises' : 'answers'} ${candidate}`;
 }
 
-/** A voter tells its own term. That of a PreVote that it refuses may be any other. */
+/**
+ * True for a rejected PreVote. The voter logs its own term, which may differ from the term of the request.
+ */
 function isVague({ pre, granted }: Extract<Fact, { kind: 'cast' }>): boolean {
   return pre && !granted;
 }
 
-/** What others can only have logged later. @param stoodFor the term of a leader whose line does not say it */
+/**
+ * Returns the key of a fact that must precede related lines in other logs.
+ *
+ * @param stoodFor The term to use if a leader's line does not give one.
+ */
 export function causeIn(fact: Fact, self: NodeId, members: Members, stoodFor?: Term): Cause | undefined {
   switch (fact.kind) {
     case 'ask':
@@ -42,7 +53,7 @@ export function causeIn(fact: Fact, self: NodeId, members: Members, stoodFor?: T
   }
 }
 
-/** What another must have logged before. */
+/** Returns the key of the cause that another server must have logged before this fact. */
 export function effectIn(fact: Fact, self: NodeId, members: Members): Cause | undefined {
   switch (fact.kind) {
     case 'cast':
@@ -63,7 +74,7 @@ export function effectIn(fact: Fact, self: NodeId, members: Members): Cause | un
   }
 }
 
-/** Answers that candidates took in, whether their voters tell of them or not. */
+/** Returns the vote replies that candidates received, whether or not the voters logged them. */
 export function countedAnswers(tellers: readonly Teller[], members: Members): Set<Cause> {
   const counted = new Set<Cause>();
   for (const { node, told } of tellers)
@@ -74,17 +85,17 @@ export function countedAnswers(tellers: readonly Teller[], members: Members): Se
   return counted;
 }
 
-/** Where something stands that others show. */
+/** Where and when a cause was logged. */
 export interface Placed {
-  /** The server, by its number. */
+  /** The index of the server. */
   readonly server: number;
-  /** The first time. */
+  /** The time of the first occurrence. */
   readonly atUs: number;
-  /** How often: a pre-candidate asks again and again about the same term. */
+  /** The number of occurrences. A pre-candidate can repeat its request for the same term. */
   times: number;
 }
 
-/** What the tellers did and others can show. */
+/** Collects the causes in all servers' logs. */
 export function causesOf(tellers: readonly Teller[], members: Members): Map<Cause, Placed> {
   const causes = new Map<Cause, Placed>();
   for (const [server, { node, told }] of tellers.entries()) {
@@ -102,9 +113,9 @@ export function causesOf(tellers: readonly Teller[], members: Members): Map<Caus
 }
 
 /**
- * In what order the clocks of the tellers must put what they told.
+ * Derives the causal constraints that the servers' clocks must satisfy.
  *
- * @param isWhole every member is among the tellers
+ * @param isWhole True if every member's log is available.
  */
 export function ordersOf(
   tellers: readonly Teller[],
@@ -116,7 +127,7 @@ export function ordersOf(
     told.flatMap(({ fact: said, atUs, withinUs }, at): Order[] => {
       const isVagueLeader = said.kind === 'leader' && said.term === undefined;
       const fact = isVagueLeader ? { ...said, term: termBefore(told, at) } : said;
-      // Terms of PreVotes are not told exactly enough for clocks.
+      // The terms of PreVotes are not logged precisely enough to align clocks.
       if ('pre' in fact && fact.pre) return [];
       const effect = effectIn(fact, node, members);
       const cause = effect === undefined ? undefined : causes.get(effect);

@@ -1,16 +1,22 @@
-/** How far apart the clocks of servers can be, for all that is known: nothing is answered before it was asked. Pure. */
+/** Bounds the offsets between servers' clocks, using the fact that an effect cannot precede its cause. */
 
-/** What server `to` logged at `effectUs` follows from what `from` logged at `causeUs`, each by its own clock. */
+/**
+ * A causal constraint: the line that server `to` logged at `effectUs` follows from the line that `from`
+ * logged at `causeUs`. Each time is on that server's own clock.
+ */
 export interface Order {
   readonly from: number;
   readonly to: number;
   readonly causeUs: number;
-  /** The latest moment that the line can mean, where loggers leave out fractions. */
+  /** The latest time that the line can represent, given that loggers truncate fractions. */
   readonly effectUs: number;
 }
 
 export class ClockBounds {
-  /** By how much the clock of the column can be ahead of that of the row, by way of others too. */
+  /**
+   * `#atMostUs[a][b]` is the most by which b's clock can be ahead of a's, including bounds derived through
+   * other servers.
+   */
   readonly #atMostUs: number[][];
 
   constructor(servers: number) {
@@ -23,7 +29,7 @@ export class ClockBounds {
     return this.#atMostUs[from]?.[to] ?? Infinity;
   }
 
-  /** @returns false, and leaves the bounds as they are, where no clocks could show both this and what is known */
+  /** Adds a constraint. Returns false and changes nothing if it contradicts the existing bounds. */
   add({ from, to, causeUs, effectUs }: Order): boolean {
     const aheadUs = effectUs - causeUs;
     if (this.atMostUs(to, from) + aheadUs < 0) return false;
@@ -37,7 +43,7 @@ export class ClockBounds {
     return true;
   }
 
-  /** The clocks nearest below `wishedUs` that keep all bounds. */
+  /** Returns the largest offsets that do not exceed `wishedUs` and satisfy all bounds. */
   keptBy(wishedUs: readonly number[]): number[] {
     return wishedUs.map((_wish, server) =>
       wishedUs.reduce((least, wish, other) => Math.min(least, wish + this.atMostUs(other, server)), Infinity),

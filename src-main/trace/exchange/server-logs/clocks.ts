@@ -1,16 +1,16 @@
 /**
- * Puts what servers logged on one clock. Clocks of servers are off, by time zones too, drift, and are set while they run; so they are compared
- * anew wherever what was logged cannot be true with them as they stood. Pure.
+ * Aligns the servers' logs to a common clock. Server clocks have offsets, including time zones, and may drift
+ * or be reset. The offsets are therefore estimated again whenever the logs contradict the current estimate.
  */
 import { ClockBounds, type Order } from './clock-bounds.ts';
 
-/** From some moment on, until the next one. */
+/** A server's clock offset, valid from `fromUs` until the next one. */
 export interface Setting {
-  /** By the common clock. */
+  /** The start time, on the common clock. */
   readonly fromUs: number;
-  /** What the server's clock showed more than the common one. */
+  /** How far the server's clock was ahead of the common clock. */
   readonly aheadUs: number;
-  /** By so much that may be wrong; Infinity where nothing bounds it. */
+  /** The uncertainty of the offset, or Infinity if it is unbounded. */
   readonly sureUs: number;
 }
 
@@ -19,16 +19,17 @@ export interface ServerClock {
 }
 
 const QUARTER_US = 15 * 60 * 1_000_000;
-/** Of a clock that cannot be right, the middle between bounds closer than this is the best guess. */
+/** If the expected offset is impossible and the bounds are closer than this, their midpoint is used. */
 const CLOSE_US = 10 * 1_000_000;
 
 /**
- * @param isZoned whether the server's log says its offset from UTC
- * @returns a clock for each server
+ * Estimates the clock offsets of each server.
+ *
+ * @param isZoned For each server, whether its log includes a UTC offset.
  */
 export function alignClocks(isZoned: readonly boolean[], orders: readonly Order[]): ServerClock[] {
   const servers = isZoned.length;
-  // What contradicts the rest is left out here: this only has to tell in which order things were logged.
+  // The first pass ignores contradictory constraints, because it only needs a rough order of events.
   const roughly = new ClockBounds(servers);
   for (const order of orders) roughly.add(order);
   const reference = middleOf(
@@ -52,7 +53,7 @@ export function alignClocks(isZoned: readonly boolean[], orders: readonly Order[
     if (bounds.add(order)) continue;
     close();
     bounds = new ClockBounds(servers);
-    // What was logged shortly before may have been logged after the clock was set.
+    // Re-add the preceding constraints that still fit, because they may date from after the clock changed.
     for (let back = at; back >= 0; back--) {
       const earlier = inOrder[back];
       if (earlier === undefined || !bounds.add(earlier.order)) break;
@@ -63,7 +64,7 @@ export function alignClocks(isZoned: readonly boolean[], orders: readonly Order[
   return clocks.map((settings) => ({ settings }));
 }
 
-/** When it was, by the common clock. */
+/** Converts a server's timestamp to the common clock. */
 export function commonUs({ settings }: ServerClock, atUs: number): number {
   let found = settings[0];
   for (const setting of settings) if (atUs >= setting.fromUs + setting.aheadUs) found = setting;
@@ -85,7 +86,10 @@ function settled(
   });
 }
 
-/** As far as two logs leave room, a clock is believed as it was before, or as it is written, whole time zones apart where it names none. */
+/**
+ * Estimates one server's offset. Within the bounds, it prefers the previous offset, or else zero, or a time
+ * zone difference if a log has no time zone.
+ */
 function guess(
   bounds: ClockBounds,
   isZoned: readonly boolean[],
@@ -111,7 +115,10 @@ function believedBetween(leastUs: number, mostUs: number, isZoned: boolean): num
     : Math.floor(mostUs / QUARTER_US) * QUARTER_US;
 }
 
-/** The server whose clock stands between the others; one that tells its time zone, if any does. */
+/**
+ * Chooses the reference server: the one with the median offset, among those with a time zone if there are
+ * any.
+ */
 function middleOf(isZoned: readonly boolean[], aheadUs: readonly number[]): number {
   const inOrder = aheadUs
     .map((ahead, server) => ({ ahead, server }))
@@ -120,7 +127,7 @@ function middleOf(isZoned: readonly boolean[], aheadUs: readonly number[]): numb
   return inOrder[Math.floor((inOrder.length - 1) / 2)]?.server ?? 0;
 }
 
-/** `2024-05-01 10:00:03 UTC`. */
+/** Formats a time, such as `2024-05-01 10:00:03 UTC`. */
 export function clockTime(us: number): string {
   return `${new Date(us / 1_000).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
 }

@@ -1,4 +1,7 @@
-/** What the first reading of a cluster's logs gives: who wrote them, how their clocks stood, who led when, and what is missing. */
+/**
+ * The first pass over a cluster's logs, which determines who wrote them, their clock offsets, the leaders,
+ * and what is missing.
+ */
 import type { NodeId } from '../../../consensus/replica.ts';
 import { byNumber } from '../../model/reducer.ts';
 import { ExchangeRefused } from '../output-file.ts';
@@ -14,23 +17,23 @@ import { serversOf, sharedIn, type LoggingServer } from './servers.ts';
 
 export interface SurveyedCluster {
   readonly members: Members;
-  /** All who take part, those without a log too. */
+  /** All members, including those without a log. */
   readonly nodes: readonly NodeId[];
   readonly servers: readonly LoggingServer[];
-  /** One a server. */
+  /** One clock per server. */
   readonly clocks: readonly ServerClock[];
-  /** What one server did and another can show. */
+  /** The actions of each server that are visible in other logs. */
   readonly causes: ReadonlyMap<Cause, Placed>;
-  /** Answers that candidates took in. */
+  /** The vote replies that candidates received. */
   readonly counted: ReadonlySet<Cause>;
   readonly leaderships: readonly Leadership[];
   readonly holes: readonly Hole[];
   readonly lines: number;
-  /** Systems and versions, as the logs name them. */
+  /** The systems and versions that the logs report. */
   readonly versions: readonly string[];
 }
 
-/** @throws ExchangeRefused that names the file and the remedy */
+/** @throws ExchangeRefused with the file at fault and a suggested fix. */
 export function surveyCluster(files: readonly LogFile[], progress: FilesProgress): SurveyedCluster {
   const members = new Members();
   const logs = resolvePreVotes(files.map((file) => survey(file, members, progress)));
@@ -81,7 +84,10 @@ function survey(log: LogFile, members: Members, progress: FilesProgress): Survey
   );
 }
 
-/** A cluster that is created again under the same ids repeats its terms. As one run, its logs would show two leaders of one term. */
+/**
+ * Rejects the logs of a cluster that was recreated with the same ids. It repeats its terms, so as one run it
+ * would show two leaders in one term.
+ */
 function refuseRecreated(tellers: readonly Teller[]): void {
   const restarts = tellers.map(emptyRestartOf);
   const [first] = restarts;
@@ -92,7 +98,10 @@ function refuseRecreated(tellers: readonly Teller[]): void {
   );
 }
 
-/** The first start in term 0 after the server was in a later term, and whether it then sees a leader in a term that it had reached before. */
+/**
+ * Finds the first start in term 0 after a later term, and whether the server then sees a leader in a term
+ * that it had already reached.
+ */
 function emptyRestartOf({ told }: Teller): { atUs: number; isTermRepeated: boolean } | undefined {
   let reached = 0;
   for (const [at, { fact, atUs }] of told.entries()) {
@@ -107,7 +116,7 @@ function emptyRestartOf({ told }: Teller): { atUs: number; isTermRepeated: boole
   return undefined;
 }
 
-/** Who gave a log, and who takes part without one. */
+/** Returns all members, with or without a log. */
 function nodesOf(
   logs: readonly SurveyedLog[],
   servers: readonly LoggingServer[],

@@ -1,8 +1,8 @@
-/** Complaints of servers come in crowds: those of one kind that follow each other closely become one event. Pure. */
+/** Merges bursts of server warnings of the same kind into one event. */
 import type { Complaint } from '../../model/events.ts';
 import type { Known } from './server-node.ts';
 
-/** A crowd is over when nothing was added for so long, or has lasted so long. */
+/** A burst ends after `QUIET_US` without a new warning, or after it has lasted `LASTS_MAX_US`. */
 const QUIET_US = 2_000_000;
 const LASTS_MAX_US = 30_000_000;
 
@@ -27,7 +27,7 @@ export class Complaints {
     if (tookMs !== undefined) crowd.worstMs = Math.max(crowd.worstMs ?? 0, tookMs);
   }
 
-  /** The crowds that are over by now. */
+  /** Removes the bursts that have ended and returns their events. */
   over(nowUs: number): Known[] {
     const events: Known[] = [];
     for (const [about, { sinceUs, lastUs, times, worstMs }] of this.#crowds) {

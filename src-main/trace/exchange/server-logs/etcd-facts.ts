@@ -1,6 +1,6 @@
 /**
- * What a line of etcd's log tells, of 3.3 and later: its library for Raft speaks in sentences that have hardly changed, the server around it in
- * sentences or, since 3.4, in fields. Pure.
+ * Extracts facts from the log lines of etcd 3.3 and later. Its Raft library logs sentences that have barely
+ * changed. The server logs sentences, or structured fields since 3.4.
  */
 import { etcdServerFacts } from './etcd-server-facts.ts';
 import type { Fact, LogEnd, MemberRef, ToldMembers } from './facts.ts';
@@ -13,7 +13,7 @@ const ID = '([0-9a-f]{1,16})';
 const POSITION = String.raw`\[logterm: (\d+), index: (\d+)(?:, vote: ([0-9a-f]+))?\]`;
 const IS_PRE = 'MsgPreVote';
 
-/** Sentences of etcd's library for Raft, without the member that speaks. */
+/** The messages of etcd's Raft library, without the leading member id. */
 const SENTENCES: readonly (readonly [RegExp, Told])[] = [
   [
     /^became (follower|pre-candidate|candidate|leader) at term (\d+)/,
@@ -100,7 +100,7 @@ const SPEAKER = new RegExp(`^(?:raft\\.node: )?${ID} (.*)$`);
 const START =
   /^newRaft ([0-9a-f]+) \[peers: \[.*\], term: (\d+), commit: \d+, applied: (\d+), lastindex: (\d+), lastterm: (\d+)\]/;
 
-/** Nothing for most lines. */
+/** Returns the facts in a line. Most lines have none. */
 export function etcdFacts(line: LogLine): readonly Fact[] {
   const { message } = line;
   const start = START.exec(message);
@@ -166,7 +166,7 @@ function castOf([
   };
 }
 
-/** `voters=(1 2 3)&&(4) learners=(5) autoleave`, with ids in decimal. */
+/** Parses a configuration such as `voters=(1 2 3)&&(4) learners=(5) autoleave`. The ids are decimal. */
 function membersIn(text: string): ToldMembers {
   const idsIn = (found: string | undefined): MemberRef[] =>
     [...(found ?? '').matchAll(/\d{1,20}/g)].map(([id]) => BigInt(id).toString(16));

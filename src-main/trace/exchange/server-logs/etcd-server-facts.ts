@@ -1,4 +1,4 @@
-/** What the server around etcd's library for Raft tells: who it is, whom it knows, and what it complains of. Pure. */
+/** Extracts facts from the log lines of the etcd server itself: its identity, its peers and its warnings. */
 import type { Complaint } from '../../model/events.ts';
 import type { Fact } from './facts.ts';
 import type { Fields, LogLine } from './log-line.ts';
@@ -8,7 +8,7 @@ type FromFields = (fields: Fields) => readonly Fact[];
 type FromText = (parts: readonly string[]) => readonly Fact[];
 
 const IN_FIELDS: ReadonlyMap<string, FromFields> = new Map<string, FromFields>([
-  // Which of these is the first line of a process depends on the version.
+  // Which of these lines comes first in a process depends on the etcd version.
   ['Running: ', () => [{ kind: 'begin' }]],
   ['server has been already initialized', () => [{ kind: 'begin' }]],
   ['server has already been initialized', () => [{ kind: 'begin' }]],
@@ -79,7 +79,7 @@ const IN_FIELDS: ReadonlyMap<string, FromFields> = new Map<string, FromFields>([
   ['message exceeded backend quota; raising alarm', () => complaint('quota')],
 ]);
 
-/** The same in the older, written form. */
+/** The same messages in the older plain-text format. */
 const IN_TEXT: readonly (readonly [RegExp, FromText])[] = [
   [
     /^etcd Version: (\S+)/,
@@ -116,7 +116,7 @@ const IN_TEXT: readonly (readonly [RegExp, FromText])[] = [
 export function etcdServerFacts({ message, fields }: LogLine): readonly Fact[] {
   const told = IN_FIELDS.get(message);
   if (told !== undefined) return told(fields);
-  // What has fields says the same there.
+  // Structured lines are handled only by `IN_FIELDS`.
   if ('msg' in fields) return [];
   for (const [form, tell] of IN_TEXT) {
     const found = form.exec(message);
@@ -130,7 +130,7 @@ function selfIn(fields: Fields): Fact[] {
   return member === '' ? [] : [{ kind: 'self', member: idOf(member) }];
 }
 
-/** A name is one more thing by which the log's member is known. */
+/** Records a name as another alias of the member that wrote the log. */
 function named(name: string | undefined): Fact[] {
   if (name === undefined || name === '') return [];
   return [
@@ -139,7 +139,7 @@ function named(name: string | undefined): Fact[] {
   ];
 }
 
-/** `infra1=http://10.0.0.1:2380,infra2=…`: how a member that gave no log is called. */
+/** Parses `infra1=http://10.0.0.1:2380,infra2=…`, which supplies the names of members without a log. */
 function clusterIn(text: string): Fact[] {
   return text.split(',').flatMap((member): Fact[] => {
     const [, name, url] = /^([^=]+)=(\S+)$/.exec(member) ?? [];

@@ -1,15 +1,15 @@
 /**
- * What one line of a server's log tells of consensus, in the lab's words. Members stand as the line names them: an id, an address or a name.
- * Pure types: whoever reads logs of a live member takes the same.
+ * The consensus facts that a server log line can contain, in the lab's terms. Members are referenced as in
+ * the line: by id, address or name. The types do not depend on where the lines come from.
  */
 import type { ComparedLogs } from '../../../consensus/reasons.ts';
 import type { LogIndex, Role, Term } from '../../../consensus/replica.ts';
 import type { Complaint } from '../../model/events.ts';
 
-/** A member as a line names it. */
+/** A member's id, address or name, as it appears in a line. */
 export type MemberRef = string;
 
-/** Where a log ended when somebody spoke of it. */
+/** The index and term of the last entry in a Raft log. */
 export interface LogEnd {
   readonly index: LogIndex;
   readonly term: Term;
@@ -24,29 +24,29 @@ export interface ToldMembers {
 }
 
 export type Fact =
-  /** The log is that of this member. */
+  /** This member wrote the log. */
   | { readonly kind: 'self'; readonly member: MemberRef }
-  /** The log is that of another one. */
+  /** This member did not write the log. */
   | { readonly kind: 'other'; readonly member: MemberRef }
-  /** The server learns that this member is there. The first of whom a process learns is itself. */
+  /** The server discovered this member. The first member that a process discovers is itself. */
   | { readonly kind: 'joined'; readonly member: MemberRef }
-  /** What all of these name is one member. `called`: as people name it. */
+  /** All these references identify one member. `called` is its human-readable name. */
   | { readonly kind: 'alias'; readonly refs: readonly MemberRef[]; readonly called?: string }
   | { readonly kind: 'version'; readonly system: string; readonly version: string }
-  /** The process begins, and its replica is not there yet. */
+  /** The process has started, but its replica does not exist yet. */
   | { readonly kind: 'begin' }
-  /** The replica comes up with this. */
+  /** The replica starts with this state. */
   | {
       readonly kind: 'start';
       readonly term: Term | undefined;
       readonly applied: LogIndex | undefined;
       readonly last: LogEnd | undefined;
     }
-  /** The process is asked to end, and does so in order. */
+  /** The process received a signal and is shutting down gracefully. */
   | { readonly kind: 'stop'; readonly signal: string }
   /**
-   * `term`: undefined where the line does not say it. `mayBePre`: it may only be asking whether it could win, which a line of `preVotes`, or a later
-   * one of the same role, then shows.
+   * A role change. `term` is undefined if the line does not give it. `mayBePre` means that this may be only a
+   * pre-vote, which a `preVotes` line or a later line with the same role reveals.
    */
   | {
       readonly kind: 'role';
@@ -54,11 +54,11 @@ export type Fact =
       readonly term: Term | undefined;
       readonly mayBePre?: true;
     }
-  /** This server asks for pre-votes before it stands for election. */
+  /** The server uses pre-votes before it starts an election. */
   | { readonly kind: 'preVotes' }
   /**
-   * Why the next change of role comes. In this and every other reason a member stands in braces. `isAlone`: this leader heard of no quorum, so it ran
-   * and was cut off.
+   * The reason for the next role change. In all reasons, member references are enclosed in braces. `isAlone`
+   * means that the leader was running but could not reach a quorum.
    */
   | { readonly kind: 'because'; readonly reason: string; readonly term?: Term; readonly isAlone?: true }
   | {
@@ -68,7 +68,7 @@ export type Fact =
       readonly term: Term;
       readonly last: LogEnd | undefined;
     }
-  /** This member answers a candidate. `reason` goes on from "because". */
+  /** This member replies to a candidate. `reason` is a clause that explains the vote. */
   | {
       readonly kind: 'cast';
       readonly pre: boolean;
@@ -76,10 +76,10 @@ export type Fact =
       readonly term: Term | undefined;
       readonly granted: boolean;
       readonly reason: string;
-      /** Set if the vote was refused because the candidate's log is behind. */
+      /** Set if the vote was rejected because the candidate's log is behind. */
       readonly behind?: ComparedLogs;
     }
-  /** This member, a candidate, has an answer; its own vote too. */
+  /** This member, a candidate, received a vote reply. This includes its own vote. */
   | {
       readonly kind: 'answer';
       readonly pre: boolean;
@@ -88,8 +88,9 @@ export type Fact =
       readonly granted: boolean;
     }
   /**
-   * Whom this member follows, undefined: nobody any more; `term`: undefined where the line does not say it. `isHearsay`: others told it who leads,
-   * maybe in a term that it has not entered.
+   * The leader that this member follows, or undefined if it lost its leader. `term` is undefined if the line
+   * does not give it. `isHearsay` means that it learned the leader from other members, possibly for a term
+   * that it has not entered.
    */
   | {
       readonly kind: 'leader';
@@ -97,7 +98,7 @@ export type Fact =
       readonly term: Term | undefined;
       readonly isHearsay?: true;
     }
-  /** The other takes entries from this leader. */
+  /** This leader is replicating entries to `follower`. */
   | { readonly kind: 'follower'; readonly follower: MemberRef }
   | { readonly kind: 'members'; readonly members: ToldMembers }
   | { readonly kind: 'link'; readonly peer: MemberRef; readonly isUp: boolean; readonly reason: string }
@@ -114,5 +115,5 @@ export type Fact =
       readonly to: MemberRef;
       readonly reason: string;
     }
-  /** `tookMs`: undefined where the line does not say how long. */
+  /** A warning. `tookMs` is undefined if the line gives no duration. */
   | { readonly kind: 'complaint'; readonly about: Complaint; readonly tookMs: number | undefined };
