@@ -23,7 +23,7 @@ export type NotedTable = (typeof NOTED_TABLES)[number];
 export type NotedRow = Readonly<Record<string, string | number | null>>;
 
 const text = z.string().max(65_536);
-const source = z.string().refine(isSourceName, 'must be the name of a node');
+const source = z.string().refine(isSourceName, 'must be a node name');
 
 export const headerSchema = z.strictObject({
   format: z.literal(OWN_FORMAT),

@@ -17,7 +17,7 @@ import type { NotedRow, NotedTable, OwnHeader } from './own-format.ts';
 import { ReplayRefused } from './replayed-spools.ts';
 
 const LINE_BYTES_MAX = 64 * 1024 * 1024;
-const AGAIN = 'Export the trace again from where it came.';
+const AGAIN = 'Export the original trace again.';
 const NOTED_ROWS_MAX = 100_000;
 
 type Gap = Extract<TraceEvent, { kind: 'gap' }>;
@@ -32,24 +32,29 @@ export function importOwnFormat(job: ImportJob): ImportedRun {
   const noted: { table: NotedTable; row: NotedRow }[] = [];
   for (const line of lines) {
     const fields = parseJsonLine(file, line, AGAIN);
-    if (ended) throw refused(file, line.number, 'stands behind the end', AGAIN);
+    if (ended) throw refused(file, line.number, 'found data after the end marker', AGAIN);
     if (header === undefined) {
       header = readHeader(file, line, fields);
       marksTerms = header.run.coverage === undefined && hasAssumedTerms(header.run);
     } else if ('event' in fields) takeEvent(job, line, fields, marksTerms);
     else if ('table' in fields) {
       if (noted.length >= NOTED_ROWS_MAX)
-        throw refused(file, line.number, `is one of more than ${NOTED_ROWS_MAX} notes and findings`, AGAIN);
+        throw refused(
+          file,
+          line.number,
+          `the file has more than ${NOTED_ROWS_MAX} bookmarks and findings`,
+          AGAIN,
+        );
       noted.push(readNoted(file, line, fields));
     } else if (fields['end'] === OWN_FORMAT) {
       ended = true;
       checkCount(job, line, fields);
-    } else throw refused(file, line.number, 'holds neither an event nor a note', AGAIN);
+    } else throw refused(file, line.number, 'the line is not an event, a finding or a bookmark', AGAIN);
   }
   if (header === undefined) throw new ExchangeRefused(`${file} is empty. ${AGAIN}`);
   if (!ended)
     throw new ExchangeRefused(
-      `${file} is cut short: its last line is missing. Copy it again from where it came.`,
+      `${file} is truncated: its last line is missing. Copy the original file again.`,
     );
   try {
     job.spools.close();
@@ -73,24 +78,24 @@ function readHeader(file: string, { number }: Line, fields: Fields): OwnHeader {
     throw refused(
       file,
       number,
-      `was written by a later Quorum Lab (format version ${String(fields['version'])}, this one reads ${OWN_VERSION})`,
+      `the file was written by a newer Quorum Lab (format version ${String(fields['version'])}; this one reads up to ${OWN_VERSION})`,
       'Update Quorum Lab to import it.',
     );
   const read = headerSchema.safeParse(fields);
   if (read.success) return read.data;
   const issue = read.error.issues[0];
   const place = issue === undefined || issue.path.length === 0 ? '' : ` (${issue.path.join('.')})`;
-  throw refused(file, number, `is no header of an exported trace${place}: ${issue?.message ?? ''}`, AGAIN);
+  throw refused(file, number, `invalid trace export header${place}: ${issue?.message ?? ''}`, AGAIN);
 }
 
 /** @param marksTerms True for an older export of server logs, whose assumed terms are not marked yet. */
 function takeEvent(job: ImportJob, { number }: Line, fields: Fields, marksTerms: boolean): void {
   const { id, atNs, step, cause, event } = fields;
   const flaw =
-    (isEventId(id) ? undefined : 'id must be the id of an event, such as n1/1/7') ??
-    (isNatural(atNs) ? undefined : 'atNs must be a whole number of nanoseconds') ??
-    (isNatural(step) ? undefined : 'step must be a whole number') ??
-    (cause === undefined || isEventId(cause) ? undefined : 'cause must be the id of an event') ??
+    (isEventId(id) ? undefined : 'id must be an event id, such as n1/1/7') ??
+    (isNatural(atNs) ? undefined : 'atNs must be a non-negative integer number of nanoseconds') ??
+    (isNatural(step) ? undefined : 'step must be a non-negative integer') ??
+    (cause === undefined || isEventId(cause) ? undefined : 'cause must be an event id') ??
     flawOfPayload(event);
   if (flaw !== undefined) throw refused(job.file, number, flaw, AGAIN);
   const [source = '', incarnation, seq] = (id as string).split('/');
@@ -120,7 +125,7 @@ function flawOfPayload(event: unknown): string | undefined {
   if (typeof event !== 'object' || event === null) return 'event must be an object';
   const { kind } = event as { kind?: unknown };
   if (typeof kind !== 'string' || !Object.hasOwn(EVENT_FORMS, kind))
-    return `event.kind ${JSON.stringify(String(kind).slice(0, 40))} is none that this Quorum Lab knows`;
+    return `event.kind ${JSON.stringify(String(kind).slice(0, 40))} is unknown to this version of Quorum Lab`;
   const flaw = flawOfFields(EVENT_FORMS[kind as EventKind], event as Fields);
   return flaw === undefined ? undefined : `event.${flaw}`;
 }
@@ -135,7 +140,7 @@ function readNoted(
   if (typeof row !== 'object' || row === null) throw refused(file, number, 'row must be an object', AGAIN);
   for (const [column, value] of Object.entries(row)) {
     const holds = value === null || typeof value === 'string' || Number.isFinite(value);
-    if (!holds) throw refused(file, number, `row.${column} must be a text, a number or null`, AGAIN);
+    if (!holds) throw refused(file, number, `row.${column} must be a string, a number or null`, AGAIN);
   }
   return { table: table as NotedTable, row: row as NotedRow };
 }
@@ -145,7 +150,7 @@ function checkCount(job: ImportJob, { number }: Line, { events }: Fields): void 
   throw refused(
     job.file,
     number,
-    `says that there are ${String(events)} events, and there are ${job.spools.taken}`,
+    `the end marker gives ${String(events)} events, but the file contains ${job.spools.taken}`,
     AGAIN,
   );
 }

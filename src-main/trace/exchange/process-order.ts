@@ -41,7 +41,10 @@ export class ProcessOrder<Note> {
     const { process } = op;
     const begun = this.#open.get(process);
     if (begun !== undefined)
-      throw this.#wrong(line, `process ${process} calls while its call of line ${begun.line} is under way`);
+      throw this.#wrong(
+        line,
+        `process ${process} starts a call while its call from line ${begun.line} is still in flight`,
+      );
     this.#open.set(process, { op, line, note });
   }
 
@@ -61,11 +64,15 @@ export class ProcessOrder<Note> {
       throw this.#wrong(
         line,
         ended === undefined
-          ? `process ${process} ends a call that it has not begun`
-          : `process ${process} ends a call again that ended on line ${ended}`,
+          ? `process ${process} completes a call that it never started`
+          : `process ${process} completes a call that already completed on line ${ended}`,
       );
     }
-    if (begun.op.f !== f) throw this.#wrong(line, `ends a ${f}, where ${begun.op.f} is under way`);
+    if (begun.op.f !== f)
+      throw this.#wrong(
+        line,
+        `process ${process} completes a ${f}, but its call in flight is a ${begun.op.f}`,
+      );
     this.#open.delete(process);
     this.#ended.set(process, line);
     return begun;
@@ -78,7 +85,7 @@ export class ProcessOrder<Note> {
     if (before !== undefined && timeNs < before.timeNs)
       throw this.#wrong(
         line,
-        `process ${process} is at ${timeNs} ns, and was at ${before.timeNs} ns on line ${before.line}`,
+        `the time of process ${process} goes backwards, from ${before.timeNs} ns on line ${before.line} to ${timeNs} ns`,
       );
     this.#times.set(process, { timeNs, line });
   }
@@ -88,7 +95,7 @@ export class ProcessOrder<Note> {
       this.#file,
       line,
       what,
-      'A process does one thing after the other; write the history again.',
+      'Each process must run one operation at a time. Fix the history or record it again.',
     );
   }
 }

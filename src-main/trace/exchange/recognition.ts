@@ -48,9 +48,9 @@ const HEAD_LENGTH_MAX = 64 * 1024;
 
 /** The supported formats, for error messages. */
 const HISTORIES =
-  'a log of Jepsen or its history.txt, a history of Jepsen, Maelstrom or Elle in EDN or JSON, the operations of etcd’s robustness tests';
+  'a Jepsen log or history.txt, a Jepsen, Maelstrom or Elle history in EDN or JSON, the operations from etcd’s robustness tests';
 const TRACES =
-  'our own ndjson, a trace of etcd-io/raft, a trace of CCF’s consensus, logs of the servers of etcd, Consul, Nomad or Vault';
+  'the lab’s own ndjson, an etcd-io/raft trace, a CCF consensus trace, server logs of etcd, Consul, Nomad or Vault';
 
 /**
  * Chooses between the detected and the specified format. The user's choice wins among text formats, which can
@@ -73,7 +73,7 @@ export function formatOf(file: string, named: ImportFormat | undefined): ImportF
   const format = decided(recognised(file), named);
   if (format !== undefined) return format;
   throw new ExchangeRefused(
-    `${file} is not a trace, nor anything that could be imported: ${IMPORT_FORMATS.join(', ')}. These are ${TRACES}, ${HISTORIES}; a folder that Jepsen or Maelstrom stored will do, too. If it is one of them all the same, "${commandText('trace import')} --format" takes it as what you say.`,
+    `${file} is not a trace or a file in a supported format (${IMPORT_FORMATS.join(', ')}). You can import ${TRACES}, ${HISTORIES}, or a Jepsen or Maelstrom output folder. If the file is one of these, specify its format with "${commandText('trace import')} --format".`,
   );
 }
 
@@ -86,12 +86,12 @@ export function historyFormatOf(file: string, named: HistoryFormat | undefined):
   const shown = recognised(file);
   if (shown !== undefined && !isHistoryFormat(shown))
     throw new ExchangeRefused(
-      `${file} is a trace, not a history of clients. Make a run of it with "${commandText('trace import')}", and judge that with "${commandText('check')}".`,
+      `${file} is a trace, not a client history. Import it with "${commandText('trace import')}", then check it with "${commandText('check')}".`,
     );
   const format = decided(shown, named);
   if (format !== undefined) return format;
   throw new ExchangeRefused(
-    `${file} is no history that could be read: ${HISTORIES}, or a folder that Jepsen or Maelstrom stored. If it is one of them all the same, name it with --format.`,
+    `${file} is not a history in a supported format. You can check ${HISTORIES}, or a Jepsen or Maelstrom output folder. If the file is one of these, specify its format with --format.`,
   );
 }
 
@@ -109,7 +109,7 @@ function recognised(file: string): ImportFormat | undefined {
     if (systemOf([head]) !== undefined) return 'server-logs';
     if (CHECKED_BY_JEPSEN.test(head))
       throw new ExchangeRefused(
-        `${file} says what came of a test, not what its clients did. Name the history.edn beside it, or the folder.`,
+        `${file} contains the results of a test, not its history. Specify the history.edn next to it, or the folder.`,
       );
     for (const { format, missing } of signs) {
       for (const mark of missing) if (mark.test(head)) missing.delete(mark);
@@ -117,6 +117,6 @@ function recognised(file: string): ImportFormat | undefined {
     }
     if (++lines >= LOOKED_AT_MAX) return undefined;
   }
-  if (lines === 0) throw new ExchangeRefused(`${file} is empty. Copy it again from where it came.`);
+  if (lines === 0) throw new ExchangeRefused(`${file} is empty. Copy the original file again.`);
   return undefined;
 }

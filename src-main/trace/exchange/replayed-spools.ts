@@ -60,7 +60,7 @@ export class ReplayedSpools {
     this.#skipGap(spool);
     if (event.seq !== spool.next) {
       if (event.seq < spool.next || spool.waiting.has(event.seq))
-        throw new ReplayRefused(`event ${idOf(event)} stands there twice`);
+        throw new ReplayRefused(`event ${idOf(event)} appears twice`);
       if (spool.waiting.size >= WAITING_MAX) throw missing(event, spool);
       spool.waiting.set(event.seq, event);
       return;
@@ -127,7 +127,7 @@ export class ReplayedSpools {
     let spool = this.#spools.get(name);
     if (spool === undefined) {
       if (this.#spools.size >= INCARNATIONS_MAX)
-        throw new ReplayRefused(`there are more than ${INCARNATIONS_MAX} incarnations of nodes`);
+        throw new ReplayRefused(`the file has more than ${INCARNATIONS_MAX} node incarnations`);
       const file = join(this.#folder, name);
       spool = { file, next: 1, from: 1, pending: '', waiting: new Map(), gaps: new Map() };
       writeFileSync(file, frameOf(headerText({ source, incarnation, originNs: 0n })), { flag: 'wx' });
@@ -143,7 +143,7 @@ let scratch = Buffer.alloc(2 * FRAME_CHARACTERS);
 /** Encodes a frame. The result is valid only until the next call. */
 function frameOf(body: string): Buffer {
   const end = FRAME_HEAD_BYTES + Buffer.byteLength(body);
-  if (end > FRAME_BODY_BYTES_MAX) throw new ReplayRefused('an event is longer than any can be');
+  if (end > FRAME_BODY_BYTES_MAX) throw new ReplayRefused('an event exceeds the maximum size');
   if (end > scratch.length) scratch = Buffer.alloc(end);
   scratch.write(body, FRAME_HEAD_BYTES);
   sealFrame(scratch, end);

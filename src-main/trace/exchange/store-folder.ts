@@ -33,7 +33,7 @@ export function findHistory(folder: string): Found {
   const newest = runs.toSorted(byTime).at(-1);
   if (newest === undefined)
     throw new ExchangeRefused(
-      `${folder} holds no history. A folder can be read where it holds one of ${HISTORIES.join(', ')}, as a run of Jepsen or Maelstrom does, or client-1/operations.json and so on, as a report of etcd's robustness tests does.`,
+      `${folder} contains no history. Expected one of ${HISTORIES.join(', ')} from a Jepsen or Maelstrom run, or client-1/operations.json and so on from an etcd robustness test report.`,
     );
   return { ...newest, runs: runs.length };
 }

@@ -27,7 +27,9 @@ export async function copyTrace(
 ): Promise<ExportOutcome> {
   const { traceFile, redact, out, part, force } = options;
   if (out === '-')
-    throw new ExchangeRefused('A trace in the format qlab goes to a file: name one with --out.');
+    throw new ExchangeRefused(
+      'The qlab format cannot be written to standard output. Specify a file with --out.',
+    );
   refuseExisting(out, force);
   refuseItself(out, traceFile);
   try {
@@ -40,7 +42,7 @@ export async function copyTrace(
   } catch (error) {
     removeUnfinished(part);
     if (error instanceof ExchangeRefused || error instanceof TraceRefused) throw error;
-    throw new ExchangeRefused(`${traceFile} cannot be copied to ${out}: ${reasonOf(error)}.`, {
+    throw new ExchangeRefused(`Cannot copy ${traceFile} to ${out}: ${reasonOf(error)}.`, {
       cause: error,
     });
   }
@@ -96,7 +98,7 @@ function refuseWindows(traceFile: string, foreign: boolean): void {
   try {
     if (forgottenToNs(trace.database) > 0)
       throw new ExchangeRefused(
-        `${traceFile} holds only windows of its run, and only whole ones can be redacted as qlab. Export it without redaction, or redacted as csv, perfetto or shiviz.`,
+        `${traceFile} contains only time windows of its run, but a redacted qlab export needs the whole run. Export it without redaction, or redacted as csv, perfetto or shiviz.`,
       );
   } finally {
     trace.close();

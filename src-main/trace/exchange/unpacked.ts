@@ -69,7 +69,7 @@ async function unpack(from: string, to: string): Promise<void> {
   async function* counted(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
     for await (const chunk of chunks) {
       bytes += chunk.length;
-      if (bytes > BYTES_MAX) throw new Error(`it holds more than ${BYTES_MAX / 2 ** 30} GiB`);
+      if (bytes > BYTES_MAX) throw new Error(`it expands to more than ${BYTES_MAX / 2 ** 30} GiB`);
       yield chunk;
     }
   }
@@ -77,7 +77,7 @@ async function unpack(from: string, to: string): Promise<void> {
     await pipeline(createReadStream(from), createGunzip(), counted, createWriteStream(to, { flags: 'wx' }));
   } catch (error) {
     throw new ExchangeRefused(
-      `${from} cannot be unpacked: ${reasonOf(error)}. Unpack it yourself, or get it again.`,
+      `Cannot decompress ${from}: ${reasonOf(error)}. Decompress it yourself, or copy the original file again.`,
       {
         cause: error,
       },

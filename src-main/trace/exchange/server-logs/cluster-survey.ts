@@ -70,7 +70,7 @@ function survey(log: LogFile, members: Members, progress: FilesProgress): Survey
   } catch (error) {
     if (!(error instanceof NotOneServer)) throw error;
     throw new ExchangeRefused(
-      `${log.file} ${error.message}. Give the log of each server by itself, as "docker compose logs --no-log-prefix SERVICE" writes it.`,
+      `${log.file} ${error.message}. Provide a separate log for each server, for example from "docker compose logs --no-log-prefix SERVICE".`,
       { cause: error },
     );
   }
@@ -80,7 +80,7 @@ function survey(log: LogFile, members: Members, progress: FilesProgress): Survey
     );
   if (surveyed !== undefined) return surveyed;
   throw new ExchangeRefused(
-    `${log.file} carries no times, so nobody can tell when anything happened. Take the log with its times, as from "journalctl -o short-iso-precise".`,
+    `${log.file} has no timestamps. Export the log with timestamps, for example with "journalctl -o short-iso-precise".`,
   );
 }
 

@@ -65,21 +65,21 @@ const SENTENCES: readonly (readonly [RegExp, Told])[] = [
     /^stepped down to follower since quorum is not active/,
     () => ({
       kind: 'because',
-      reason: 'it was cut off from a quorum, and heard none for an election timeout',
+      reason: 'it did not hear from a quorum within an election timeout',
       isAlone: true,
     }),
   ],
   [
     /^is starting a new election at term/,
-    () => ({ kind: 'because', reason: 'it heard of no leader in time' }),
+    () => ({ kind: 'because', reason: 'it did not hear from a leader in time' }),
   ],
   [
     new RegExp(`^\\[term:? \\d+\\] received MsgTimeoutNow from ${ID}`),
-    ([from]) => ({ kind: 'because', reason: `{${idOf(from)}} hands over the leadership` }),
+    ([from]) => ({ kind: 'because', reason: `{${idOf(from)}} is transferring leadership to it` }),
   ],
   [
     new RegExp(`^\\[term:? \\d+\\] starts to transfer leadership to ${ID}`),
-    ([to]) => ({ kind: 'transfer', stage: 'started', to: idOf(to), reason: 'it was asked to' }),
+    ([to]) => ({ kind: 'transfer', stage: 'started', to: idOf(to), reason: 'a transfer was requested' }),
   ],
   [
     /^\[commit: \d+(?:, lastindex: \d+, lastterm: \d+)?\] restored snapshot \[index: (\d+), term: (\d+)\]/,
@@ -141,15 +141,15 @@ function castOf([
   ,
   term,
 ]: readonly string[]): Fact {
-  const theirs = `log ${index}@${logTerm}`;
-  const ours = `${ownIndex}@${ownTerm}`;
+  const theirs = `the candidate’s log (index ${index}, term ${logTerm})`;
+  const ours = `its own (index ${ownIndex}, term ${ownTerm})`;
   const isBehind =
     Number(logTerm) < Number(ownTerm) || (logTerm === ownTerm && Number(index) < Number(ownIndex));
   const granted = verb === 'cast';
   const refusal = isBehind
-    ? `${theirs} behind ${ours}`
+    ? `${theirs} is behind ${ours}`
     : verb === 'ignored'
-      ? 'loyal to its leader'
+      ? 'it still has a leader'
       : `already voted for {${idOf(vote)}}`;
   const behind = {
     candidate: { index: Number(index), term: Number(logTerm) },
@@ -161,7 +161,7 @@ function castOf([
     candidate: idOf(candidate),
     term: countOf(term),
     granted,
-    reason: granted ? `${theirs} not behind ${ours}` : refusal,
+    reason: granted ? `${theirs} is at least as up to date as ${ours}` : refusal,
     ...(isBehind && !granted ? { behind } : undefined),
   };
 }

@@ -43,7 +43,7 @@ const IN_FIELDS: ReadonlyMap<string, FromFields> = new Map<string, FromFields>([
       ...named(/\{Name:(\S+) /.exec(textIn(fields, 'local-member-attributes'))?.[1]),
     ],
   ],
-  ['peer became active', (fields) => [linkOf(textIn(fields, 'peer-id'), true, 'it answers')]],
+  ['peer became active', (fields) => [linkOf(textIn(fields, 'peer-id'), true, 'the peer is responding')]],
   [
     'peer became inactive (message send to peer failed)',
     (fields) => [linkOf(textIn(fields, 'peer-id'), false, textIn(fields, 'error'))],
@@ -96,7 +96,7 @@ const IN_TEXT: readonly (readonly [RegExp, FromText])[] = [
     ([member, urls = '']) => [{ kind: 'alias', refs: [idOf(member), ...urls.split(' ').filter(Boolean)] }],
   ],
   [/^published \{Name:(\S+) ClientURLs:/, ([name]) => named(name)],
-  [/^peer ([0-9a-f]+) became active$/, ([peer = '']) => [linkOf(peer, true, 'it answers')]],
+  [/^peer ([0-9a-f]+) became active$/, ([peer = '']) => [linkOf(peer, true, 'the peer is responding')]],
   [
     /^peer ([0-9a-f]+) became inactive/,
     ([peer = '']) => [linkOf(peer, false, 'a message could not be sent')],
@@ -170,7 +170,7 @@ function sentTo(stage: 'sending' | 'sent', fields: Fields): Fact {
 }
 
 function transferredTo(to: string): Fact {
-  return { kind: 'transfer', stage: 'ended', to: idOf(to), reason: 'the other leads' };
+  return { kind: 'transfer', stage: 'ended', to: idOf(to), reason: 'the transfer succeeded' };
 }
 
 function stoppedBy(signal: string): Fact {
