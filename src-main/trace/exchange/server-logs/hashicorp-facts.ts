@@ -1,6 +1,7 @@
 /**
- * What a line of a server with hashicorp/raft tells: Consul, Nomad and Vault. Since 1.1 of the library most of a line stands in fields; before, it was
- * a sentence, and that of today is found in it by its beginning. Pure.
+ * Extracts facts from the log lines of servers built on hashicorp/raft: Consul, Nomad and Vault. Since
+ * version 1.1 the library logs most values as fields. Older versions put them in the message, which starts
+ * with the same words.
  */
 import type { Fact, MemberRef } from './facts.ts';
 import { MEMBER_SENTENCES, type Sentence } from './hashicorp-members.ts';
@@ -10,7 +11,7 @@ import { countIn, countOf, durationMs, signalOf, textIn } from './values.ts';
 const NO_LEADER_HEARD = 'it heard of no leader in time';
 const NO_QUORUM = 'it was cut off from a quorum, and heard none for its lease';
 
-/** By the beginning of a sentence, without regard to capitals. The older forms carry their values in the sentence. */
+/** The message patterns, mostly case-insensitive. The older forms include their values in the message. */
 const SENTENCES: readonly Sentence[] = [
   ...MEMBER_SENTENCES,
   [
@@ -173,7 +174,7 @@ const SENTENCES: readonly Sentence[] = [
   ],
 ];
 
-/** Nothing for most lines. */
+/** Returns the facts in a line. Most lines have none. */
 export function hashicorpFacts({ message, fields }: LogLine): readonly Fact[] {
   for (const [form, told] of SENTENCES) {
     const found = form.exec(message);
@@ -182,18 +183,18 @@ export function hashicorpFacts({ message, fields }: LogLine): readonly Fact[] {
   return [];
 }
 
-/** `Node at 10.0.0.1:8300 [Follower]`; a log in JSON leaves it out. */
+/** Extracts the address from `Node at 10.0.0.1:8300 [Follower]`. JSON logs omit it. */
 function addressIn(fields: Fields, name: string): string | undefined {
   return /^Node at (\S+) \[/.exec(textIn(fields, name))?.[1];
 }
 
-/** Servers that listen everywhere say no address that could tell them from each other. */
+/** Ignores wildcard addresses, because they do not distinguish servers. */
 function selfAt(address: string | undefined): Fact[] {
   if (address === undefined || /^(?:\[::\]|0\.0\.0\.0|):/.test(address)) return [];
   return [{ kind: 'self', member: address }];
 }
 
-/** `{Voter ID ADDRESS}`, or the same as an object. */
+/** Parses a server given as `{Voter ID ADDRESS}` or as the equivalent object. */
 function serverIn(
   fields: Fields,
   name: string,
@@ -215,7 +216,10 @@ function serverIn(
   };
 }
 
-/** By its id where it stands there: an address may pass on to another server. */
+/**
+ * Returns the leader's id if the line has one, and its address otherwise. An address may be reused by another
+ * server.
+ */
 function leaderIn(fields: Fields, name: string): string {
   return textIn(fields, `${name}-id`) || leaderAddressIn(fields, name);
 }
@@ -224,7 +228,7 @@ function leaderAddressIn(fields: Fields, name: string): string {
   return textIn(fields, `${name}-address`) || textIn(fields, `${name}-addr`) || textIn(fields, name);
 }
 
-/** Its id and its address, where a line has both. */
+/** Links the leader's id and address, if the line has both. */
 function leaderNamesIn(fields: Fields, name: string): Fact[] {
   const refs = [textIn(fields, `${name}-id`), leaderAddressIn(fields, name)];
   return refs.includes('') ? [] : [{ kind: 'alias', refs }];
@@ -240,7 +244,7 @@ function because(reason: string, more: { isAlone?: true } = {}): Fact[] {
 
 function silence(fields: Fields, took: string | undefined): string {
   const { time } = fields;
-  // A duration in JSON is a number of nanoseconds.
+  // JSON logs give durations in nanoseconds.
   const ms = typeof time === 'number' ? time / 1e6 : durationMs(took ?? textIn(fields, 'time'));
   return ms === undefined ? 'too long' : `${Math.round(ms)} ms`;
 }

@@ -1,9 +1,9 @@
-/** What servers with hashicorp/raft tell of who takes part, and who they are themselves. Pure. */
+/** Extracts the membership and the server's own identity from hashicorp/raft log lines. */
 import type { Fact, MemberRef, ToldMembers } from './facts.ts';
 import type { Fields } from './log-line.ts';
 import { nameRef, textIn } from './values.ts';
 
-/** A sentence and what it tells, by the fields of its line and the parts of the sentence. */
+/** A message pattern, and a function that builds facts from the line's fields and the captured groups. */
 export type Sentence = readonly [
   form: RegExp,
   told: (fields: Fields, parts: readonly string[]) => readonly Fact[],
@@ -20,15 +20,15 @@ export const MEMBER_SENTENCES: readonly Sentence[] = [
     ],
   ],
   [/^updating configuration$/i, (fields) => configurationIn(textIn(fields, 'servers'))],
-  // The first line of Vault, whose Raft may come much later.
+  // Vault's first log line. Its Raft instance may start much later.
   [/^proxy environment$/i, () => [{ kind: 'begin' }]],
-  // Vault writes the whole configuration of its Raft.
+  // Vault logs its whole Raft configuration.
   [
     /^creating Raft$/i,
     (fields) => {
       const [, id] = /\bLocalID:"([^"]+)"/.exec(textIn(fields, 'config')) ?? [];
       if (id === undefined) return [];
-      // It makes one up where nobody gave it a name.
+      // Vault generates a UUID if no node id is configured.
       const called: Fact[] = UUID.test(id) ? [] : [{ kind: 'alias', refs: [id], called: id }];
       return [{ kind: 'self', member: id }, ...called];
     },
@@ -63,19 +63,22 @@ export const MEMBER_SENTENCES: readonly Sentence[] = [
   ],
 ];
 
-/** `alpha.global`: Nomad puts the region behind a name, and Consul the data center where there are several. */
+/**
+ * Removes the suffix from a name such as `alpha.global`. Nomad appends the region, and Consul appends the
+ * data centre if there are several.
+ */
 function shortName(name: string): string {
   return name.replace(/\.[\w-]+$/, '');
 }
 
-/** `10.0.0.1:4647`, which JSON has in parts. */
+/** Returns an address such as `10.0.0.1:4647`. JSON logs have the IP and port as separate fields. */
 function addressOf(value: unknown): string {
   if (typeof value === 'string') return value;
   const { IP, Port } = (value ?? {}) as Fields;
   return typeof IP === 'string' && typeof Port === 'number' ? `${IP}:${Port}` : '';
 }
 
-/** `[{Suffrage:Voter ID:… Address:…} …]`. */
+/** Parses a server list: `[{Suffrage:Voter ID:… Address:…} …]`. */
 function configurationIn(servers: string): Fact[] {
   const voters: MemberRef[] = [];
   const learners: MemberRef[] = [];

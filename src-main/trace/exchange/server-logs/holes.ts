@@ -1,4 +1,6 @@
-/** Stretches that a server's log lacks, though it wrote then: others answered to what it did. Pure. */
+/**
+ * Finds the intervals that are missing from a server's log. Other logs show that the server was active then.
+ */
 import type { NodeId } from '../../../consensus/replica.ts';
 import { effectIn, type Cause, type Placed } from './causes.ts';
 import { commonUs, type ServerClock } from './clocks.ts';
@@ -8,7 +10,10 @@ import type { LoggingServer } from './servers.ts';
 
 export interface Hole {
   readonly node: NodeId;
-  /** By the common clock; the stretch without lines around what is missing. Infinite before the first line and behind the last. */
+  /**
+   * The start of the interval without lines, on the common clock. The bounds are infinite before the first
+   * line and after the last.
+   */
   readonly fromUs: number;
   readonly toUs: number;
 }
@@ -21,14 +26,14 @@ interface Missing {
 export interface Surveyed {
   readonly servers: readonly LoggingServer[];
   readonly clocks: readonly ServerClock[];
-  /** By the common clock. */
+  /** The facts of each server, on the common clock. */
   readonly tellers: readonly Teller[];
   readonly causes: ReadonlyMap<Cause, Placed>;
   readonly leaderships: readonly Leadership[];
   readonly members: Members;
 }
 
-/** In order of time. */
+/** Returns the gaps in all logs, in time order. */
 export function holesOf(surveyed: Surveyed): Hole[] {
   const holes = new Map<string, Hole>();
   for (const missing of [...missingVotes(surveyed), ...missingLeaderships(surveyed)]) {
@@ -38,9 +43,9 @@ export function holesOf(surveyed: Surveyed): Hole[] {
   return [...holes.values()].sort((a, b) => a.fromUs - b.fromUs);
 }
 
-/** A candidate counted a vote of which its voter says nothing. */
+/** Finds votes that a candidate counted but the voter did not log. */
 function missingVotes({ servers, tellers, causes, members }: Surveyed): Missing[] {
-  // Servers with hashicorp/raft never say that they gave a vote.
+  // Servers built on hashicorp/raft never log the votes that they grant.
   const saying = new Set(
     servers.filter(({ logs }) => logs.every(({ system }) => system === 'etcd')).map(({ node }) => node),
   );
@@ -61,7 +66,7 @@ function missingLeaderships({ servers, leaderships }: Surveyed): Missing[] {
     .map(({ leader: node, fromUs: atUs }) => ({ node, atUs }));
 }
 
-/** The stretch without lines that is nearest to the moment. */
+/** Returns the interval without lines that contains the given time. */
 function holeAround({ node, atUs }: Missing, { servers, clocks }: Surveyed): Hole | undefined {
   const at = servers.findIndex((server) => server.node === node);
   const [server, clock] = [servers[at], clocks[at]];

@@ -1,12 +1,12 @@
 /**
- * Who led when, by all logs together: told by the leader itself, or worked out from those who followed it, where its own log was not given or has a
- * hole there. Pure.
+ * Determines the leader of each term from all logs. If the leader's own log is missing or has a gap, its
+ * leadership is inferred from its followers.
  */
 import type { NodeId, Term } from '../../../consensus/replica.ts';
 import type { SharedFact, Told } from './log-survey.ts';
 import type { Members } from './members.ts';
 
-/** What one server told of elections, in order, by the common clock. */
+/** One server's election facts, in order, on the common clock. */
 export interface Teller {
   readonly node: NodeId;
   readonly told: readonly Told<SharedFact>[];
@@ -16,25 +16,25 @@ export interface Leadership {
   readonly leader: NodeId;
   readonly term: Term;
   readonly fromUs: number;
-  /** Absent while nothing says that it ended. */
+  /** Absent if no log shows that the leadership ended. */
   readonly toUs?: number;
-  /** Its own log tells of it. */
+  /** True if the leader's own log records this leadership. */
   readonly isTold: boolean;
-  /** No line gives its term, which is guessed from the next candidacy of a follower. */
+  /** True if no line gives the term, so it is guessed from a follower's next candidacy. */
   readonly isTermAssumed: boolean;
 }
 
-/** Somebody followed a leader. */
+/** A period in which a server followed a leader. */
 interface Following {
   readonly leader: NodeId;
   readonly term: Term | undefined;
   readonly isTermAssumed: boolean;
-  /** It may have been so since. */
+  /** The earliest time at which the period may have started. */
   readonly sinceUs: number;
   readonly untilUs: number | undefined;
 }
 
-/** In order of term. */
+/** Returns all leaderships, sorted by term. */
 export function leadershipsOf(tellers: readonly Teller[], members: Members): Leadership[] {
   const told = tellers.flatMap(ownLeaderships);
   const terms = new Map(told.map((leadership) => [leadership.term, leadership]));
@@ -49,7 +49,7 @@ export function leadershipsOf(tellers: readonly Teller[], members: Members): Lea
         ...known,
         isTermAssumed: known.isTermAssumed && isTermAssumed,
         fromUs: Math.min(known.fromUs, sinceUs),
-        // It led as long as anybody followed it.
+        // The leadership lasted as long as any server followed it.
         ...until(later(known.toUs, untilUs)),
       });
   }
@@ -85,7 +85,7 @@ function followingsOf({ node, told }: Teller, members: Members): Following[] {
     const leader = members.nodeOf(fact.leader);
     if (leader === node) continue;
     const lost = told.slice(at + 1, at + 1 + LOOKED_AHEAD).find(({ fact: next }) => isEndOf(next));
-    // A line without a term stands where the leader was lost, or was known for long.
+    // A line without a term is logged when the leader is lost, or long after it became known.
     const term = fact.term ?? termBefore(told, at);
     const sinceUs = fact.term === undefined ? (quietSinceUs ?? atUs) : atUs;
     found.push({ leader, term, isTermAssumed: fact.term === undefined, sinceUs, untilUs: lost?.atUs });
@@ -93,14 +93,14 @@ function followingsOf({ node, told }: Teller, members: Members): Following[] {
   return found;
 }
 
-/** Lines behind the one in question; the next election is near where there is one. */
+/** The number of later facts to search. If there is a next election, it is close by. */
 const LOOKED_AHEAD = 200;
 
 function isEndOf(next: SharedFact): boolean {
   return next.kind === 'leader' || next.kind === 'start' || (next.kind === 'role' && next.to !== 'follower');
 }
 
-/** A server that stands for election enters the term behind the one in which it followed. */
+/** Infers the term of a fact from the server's next candidacy, which is one term higher. */
 export function termBefore(told: readonly Told<SharedFact>[], at: number): Term | undefined {
   for (const { fact } of told.slice(at + 1, at + 1 + LOOKED_AHEAD)) {
     if (fact.kind === 'start' || (fact.kind === 'leader' && fact.leader !== undefined)) return undefined;
@@ -110,7 +110,7 @@ export function termBefore(told: readonly Told<SharedFact>[], at: number): Term 
   return undefined;
 }
 
-/** What was worked out cannot reach into the terms beside it. */
+/** Clamps an inferred leadership so that it does not overlap the neighbouring terms. */
 function between(
   found: Leadership,
   before: Leadership | undefined,

@@ -1,4 +1,4 @@
-/** The files of an import of logs: which system wrote them, and how far their reading has come. */
+/** The input files of a log import: which system wrote them, and the progress of reading them. */
 import { statSync } from 'node:fs';
 import type { ImportJob } from '../importing.ts';
 import { readLines } from '../lines.ts';
@@ -8,12 +8,17 @@ import { systemOf, type LogSystem } from './log-system.ts';
 
 export interface LogFile {
   readonly file: string;
-  /** What it is called, without its folder. */
+  /** The file name without its folder. */
   readonly name: string;
   readonly system: LogSystem;
 }
 
-/** A rotated log may hold nothing that tells what wrote it: then it is of the same system as the others. @throws ExchangeRefused */
+/**
+ * Detects the system that wrote the files. A rotated log may have no identifying line, and is then assumed to
+ * match the others.
+ *
+ * @throws ExchangeRefused
+ */
 export function logFilesOf({ file, name, more }: ImportJob): LogFile[] {
   const files = [{ file, name }, ...more];
   const systems = files.map((one) => systemOf(textsOf(one.file)));
@@ -33,7 +38,7 @@ function* textsOf(file: string): Generator<string> {
   for (const { text } of readLines(file, { lineBytesMax: LINE_BYTES_MAX })) yield text;
 }
 
-/** Bytes of all files, each read twice. */
+/** Reports progress in bytes across all files, each of which is read twice. */
 export class FilesProgress {
   readonly #tell: ImportJob['progress'];
   readonly #total: number;
@@ -52,7 +57,7 @@ export class FilesProgress {
     this.#tell(done, 2 * this.#total);
   };
 
-  /** The second reading begins. */
+  /** Starts the second pass. */
   again(): void {
     this.#before = this.#total;
     this.#read.clear();

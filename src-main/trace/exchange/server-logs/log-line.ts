@@ -1,22 +1,25 @@
 /**
- * One line of a server's log, whatever wrote it and whatever carried it here: zap and hclog, each as text or JSON, Go's own logger and the older
- * one of etcd; bare, from journald or syslog, or from a container's runtime. Pure.
+ * Parses one server log line. It supports zap and hclog as text or JSON, Go's standard logger and etcd's
+ * older logger. The line may be bare, or wrapped by journald, syslog or a container runtime.
  */
 import { loggedNs } from '../logged-time.ts';
 
-/** Values by their names, those of structured loggers as they are, those of text as text. */
+/** The fields of a line. JSON values keep their types, and values from text lines are strings. */
 export type Fields = Readonly<Record<string, unknown>>;
 
 export interface LogLine {
-  /** Microseconds since 1970, by the server's clock; undefined where the line carries no time. */
+  /** Microseconds since 1970 on the server's clock, or undefined if the line has no timestamp. */
   readonly atUs: number | undefined;
-  /** It happened less than this after `atUs`: loggers leave out what is below a second, or a millisecond. */
+  /**
+   * The resolution of the timestamp. The true time is less than this after `atUs`, because loggers truncate
+   * to seconds or milliseconds.
+   */
   readonly withinUs: number;
-  /** The time says its offset from UTC; else it is taken for UTC, and may be hours off. */
+  /** True if the timestamp has a UTC offset. Otherwise it is treated as UTC and may be off by hours. */
   readonly isZoned: boolean;
   readonly message: string;
   readonly fields: Fields;
-  /** The part of the program that spoke, as `raft`; empty where the line does not say. */
+  /** The component that logged the line, such as `raft`. Empty if the line does not name one. */
   readonly part: string;
 }
 
@@ -26,7 +29,7 @@ interface Stamp {
   readonly isZoned: boolean;
 }
 
-/** A line inside of what brought it here. */
+/** A line with one wrapper removed, and the wrapper's timestamp. */
 interface Carried {
   readonly rest: string;
   readonly stamp: Stamp | undefined;
@@ -34,41 +37,50 @@ interface Carried {
 
 const NO_FIELDS: Fields = {};
 const ISO = String.raw`\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(?:[.,]\d+)?(?:Z|[+-]\d\d:?\d\d)?`;
-/** journald and syslog: a date without a year, or a whole one; then host, program and process. */
+/**
+ * Matches the journald or syslog prefix: a date with or without a year, then the host, program and process
+ * id.
+ */
 const SYSLOG = new RegExp(
   String.raw`^(?:<\d+>\d? ?)?((?:[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d(?:\.\d+)?)|(?:${ISO})) [^\s[]\S* [\w./-]+(?:\[\d+\])?: +`,
 );
-/** What a container's runtime puts before each line: its time, the stream, and whether the line is whole. */
+/** Matches a container runtime's prefix: the time, the stream, and the full/partial flag. */
 const CONTAINER = new RegExp(String.raw`^(${ISO}) (?:std(?:out|err) [FP] )?(?=\{|\d{4}[-/])`);
-/** What docker compose puts before each line: the service. */
+/** Matches the service name that docker compose puts before each line. */
 const COMPOSE = /^[\w.-]+ +\| /;
 /** etcd before 3.5: `2020-05-01 10:00:00.123456 I | raft: …`. */
 const CAPNSLOG = /^(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d(?:\.\d+)?) [A-Z] \| (?:([\w/]+): )?/;
 /** hclog: `2020-05-01T10:00:00.123Z [INFO]  agent.server.raft: …`. */
 const HCLOG = new RegExp(String.raw`^(${ISO}) \[([A-Z]+)\] +(?:[\w./-]+\.go:\d+: )?(?:([\w.-]+): )?`);
-/** Go's own logger, as Consul and Nomad had it, `2018/01/24 19:03:14 [INFO] raft: …`, and etcd 3.4 for Raft, `raft2020/05/01 10:00:00 INFO: …`. */
+/**
+ * Matches Go's standard logger, as in older Consul and Nomad (`2018/01/24 19:03:14 [INFO] raft: …`) and in
+ * etcd 3.4's Raft messages (`raft2020/05/01 10:00:00 INFO: …`).
+ */
 const GO_LOG =
   /^(raft)?(\d{4})\/(\d\d)\/(\d\d) (\d\d:\d\d:\d\d(?:\.\d+)?) (?:\[[A-Z]+\] +|(?:DEBUG|INFO|WARN|ERROR|PANIC|FATAL): )?(?:([\w.-]+): )?/;
-/** zap's text: time, level, logger or place, message and fields, with tabs between them. */
+/** Matches zap's console format: time, level, logger or caller, message and fields, separated by tabs. */
 const ZAP_TEXT = new RegExp(String.raw`^(${ISO})\t\w+\t`);
-/** What journald hands on without a time of its own: `raft: …`. */
+/** Matches the component prefix of a journald message that has no timestamp of its own: `raft: …`. */
 const PART = /^([a-z][\w/.-]{0,40}): /;
-/** `term=3 leader="Node at …"`, as hclog writes fields. */
+/** Matches one hclog field, as in `term=3 leader="Node at …"`. */
 const PAIR = /(?:^|\s)([\w-]+)=("(?:[^"\\]|\\.)*"|\S*)/g;
 const MONTHS = 'JanFebMarAprMayJunJulAugSepOctNovDec';
 const CARRIERS_MAX = 3;
 const HALF_YEAR_US = 182 * 86_400 * 1_000_000;
 
-/** Takes one line after the other, because some carriers name no year: it goes on where the line before was. */
+/**
+ * Parses consecutive lines. It is stateful because some wrappers omit the year, which is then taken from the
+ * previous line.
+ */
 export class LogLines {
   #lastUs: number;
 
-  /** @param year the one to begin with where lines name none */
+  /** @param year The initial year for lines that have none. */
   constructor(year: number) {
     this.#lastUs = Date.UTC(year, 0, 1) * 1_000;
   }
 
-  /** undefined for what is no line of a log: the rest of an entry that took several lines, say. */
+  /** Parses a line. Returns undefined for other text, such as the continuation of a multi-line entry. */
   read(text: string): LogLine | undefined {
     let rest = text;
     let stamp: Stamp | undefined;
@@ -77,7 +89,7 @@ export class LogLines {
       const carried = fields === undefined ? this.#carriedIn(rest) : carriedInJson(fields);
       if (carried === undefined) {
         const line = fields === undefined ? ofText(rest, stamp !== undefined) : ofJson(fields);
-        // The server's own time is worth more than that of what carried the line.
+        // Prefer the server's own timestamp to the wrapper's.
         return line?.atUs === undefined && line !== undefined && stamp !== undefined
           ? { ...line, ...stamp }
           : line;
@@ -97,21 +109,21 @@ export class LogLines {
     return { rest: text.slice(whole.length), stamp: /^\d/.test(time) ? stampOf(time) : this.#yearless(time) };
   }
 
-  /** `Apr 24 23:22:24`. */
+  /** Parses a timestamp without a year, such as `Apr 24 23:22:24`. */
   #yearless(time: string): Stamp | undefined {
     const month = String(MONTHS.indexOf(time.slice(0, 3)) / 3 + 1).padStart(2, '0');
     const day = time.slice(4, 6).replace(' ', '0');
     const at = (year: number): Stamp | undefined => stampOf(`${year}-${month}-${day}T${time.slice(7)}`);
     const year = new Date(this.#lastUs / 1_000).getUTCFullYear();
     let stamp = at(year);
-    // New Year lies between this line and the one before.
+    // The year changed between the previous line and this one.
     if (stamp !== undefined && stamp.atUs < this.#lastUs - HALF_YEAR_US) stamp = at(year + 1);
     this.#lastUs = stamp?.atUs ?? this.#lastUs;
     return stamp;
   }
 }
 
-/** The JSON of journald, or of a container's runtime, around a line. */
+/** Unwraps a line from the JSON of journald or a container runtime. */
 function carriedInJson(fields: Fields): Carried | undefined {
   const rest = fields['log'] ?? fields['MESSAGE'];
   if (typeof rest !== 'string') return undefined;
@@ -140,7 +152,7 @@ function ofText(text: string, isCarried: boolean): LogLine | undefined {
     return spoken(stampOf(`${year}-${month}-${day}T${time}`), part, text.slice(whole.length), NO_FIELDS);
   }
   if (!isCarried) return undefined;
-  // Level and part are all that is left of a line whose time journald took.
+  // In journald, only the level and component remain in front of the message.
   const bare = text.replace(/^\[[A-Z]+\] +/, '');
   const part = PART.exec(bare);
   return part === null
@@ -148,7 +160,7 @@ function ofText(text: string, isCarried: boolean): LogLine | undefined {
     : ofHclog(undefined, part[1], bare.slice(part[0].length));
 }
 
-/** The message goes up to a colon that fields follow. */
+/** Parses an hclog message, which ends at the colon that precedes the fields. */
 function ofHclog(stamp: Stamp | undefined, part: string | undefined, text: string): LogLine {
   const colon = /: (?=[\w-]+=)/.exec(text);
   if (colon === null) return spoken(stamp, part, text, NO_FIELDS);
@@ -183,7 +195,7 @@ function objectIn(text: string): Fields | undefined {
       ? (value as Fields)
       : undefined;
   } catch {
-    // A line that was cut off, or no JSON at all.
+    // The line is truncated or is not JSON.
     return undefined;
   }
 }

@@ -1,6 +1,6 @@
 /**
- * The first of two readings of a server's log: whose it is, which stretch of time it covers, and what it shares with the logs of others. Its length
- * does not matter, because little is kept.
+ * The first of two passes over a server's log. It finds which server wrote the log, the time range that it
+ * covers, and the facts that it shares with other logs. Memory use is bounded regardless of the log's length.
  */
 import { statSync } from 'node:fs';
 import { readLines } from '../lines.ts';
@@ -11,33 +11,39 @@ import { factsOf } from './log-system.ts';
 import { refKindOf, type Members, type RefKind } from './members.ts';
 
 export const LINE_BYTES_MAX = 4 * 1024 * 1024;
-/** Facts on elections that are kept of one file; a server that stands for election every second takes a day for so many. */
+/**
+ * The limit on election facts per file. A server that starts an election every second takes about a day to
+ * reach it.
+ */
 const KEPT_MAX = 200_000;
 const SILENCES_MAX = 32;
-/** No cluster has so many, by all their names. */
+/** The limit on member references. No real cluster has this many, even counting all aliases. */
 const MEMBERS_MAX = 1_000;
 
 const PASSING_US = 1_000_000;
 
 const RETURNS_MAX = 10;
 
-/** The file is not the log of one server. The message goes on from its name. */
+/**
+ * Thrown if a file is not the log of a single server. The message completes a sentence that starts with the
+ * file name.
+ */
 export class NotOneServer extends Error {}
 
-/** What a line told, and when, by the clock of its server. */
+/** A fact with the timestamp of its line, on its server's clock. */
 export interface Told<F extends Fact = Fact> {
   readonly fact: F;
   readonly atUs: number;
   readonly withinUs: number;
 }
 
-/** The facts that two servers have in common, or that tell of a third. */
+/** The facts that can be matched with another server's log, or that describe another server. */
 export type SharedFact = Extract<
   Fact,
   { kind: 'ask' | 'cast' | 'answer' | 'leader' | 'follower' | 'role' | 'start' }
 >;
 
-/** A stretch without lines. */
+/** An interval without log lines. */
 export interface Silence {
   readonly fromUs: number;
   readonly toUs: number;
@@ -45,31 +51,32 @@ export interface Silence {
 
 export interface SurveyedLog {
   readonly file: string;
-  /** What it is called, without its folder. */
+  /** The file name without its folder. */
   readonly name: string;
   readonly system: LogSystem;
   readonly lines: number;
   readonly firstUs: number;
   readonly lastUs: number;
   readonly isZoned: boolean;
-  /** Names of the server that wrote it. */
+  /** References to the server that wrote the log. */
   readonly self: ReadonlySet<MemberRef>;
-  /** Names of servers that did not. */
+  /** References to servers that did not write the log. */
   readonly others: ReadonlySet<MemberRef>;
-  /** Names of those who take part, its own among them. */
+  /** References to all members mentioned, including the server itself. */
   readonly met: ReadonlySet<MemberRef>;
   readonly shared: readonly Told<SharedFact>[];
-  /** The longest ones. */
+  /** The longest intervals without lines. */
   readonly silences: readonly Silence[];
-  /** When it led and found that it had no quorum. */
+  /** The times at which the server, as leader, found that it had no quorum. */
   readonly aloneUs: ReadonlySet<number>;
   readonly hasPreVotes: boolean;
   /** The times of candidacies that became leaderships with no pre-vote in between, as after a leadership transfer. */
   readonly wonDirectlyUs: ReadonlySet<number>;
-  /** Whether the timestamps mostly decrease from line to line. */
+  /** True if the timestamps mostly decrease from line to line. */
   readonly isReversed: boolean;
   /**
-   * Configurations, by their number in the log, that the next one replaced at once: a server that starts goes through all those that it ever had.
+   * The ordinal numbers of configurations that were replaced immediately. A starting server replays all its
+   * past configurations.
    */
   readonly passingMembers: ReadonlySet<number>;
   readonly version: string | undefined;
@@ -85,7 +92,7 @@ const SHARED: ReadonlySet<Fact['kind']> = new Set<SharedFact['kind']>([
   'start',
 ]);
 
-/** @returns undefined for a file without a line that carries a time */
+/** Runs the first pass over a log. Returns undefined if no line has a timestamp. */
 export function surveyLog(
   { file, name, system }: Pick<SurveyedLog, 'file' | 'name' | 'system'>,
   members: Members,
@@ -100,7 +107,7 @@ export function surveyLog(
   return survey.found({ file, name, system });
 }
 
-/** Lines of syslog name no year: it is taken for that in which the file was written last. */
+/** Returns the year in which the file was last modified, for syslog lines that have no year. */
 export function yearOf(file: string): number {
   return statSync(file).mtime.getUTCFullYear();
 }
@@ -108,7 +115,7 @@ export function yearOf(file: string): number {
 class Survey {
   readonly #members: Members;
   readonly #self = new Set<MemberRef>();
-  /** Kind of name -> the one by which the server called itself last. */
+  /** The server's most recent reference to itself, for each kind of reference. */
   readonly #speaking = new Map<RefKind, MemberRef>();
   #returns = 0;
   readonly #others = new Set<MemberRef>();
@@ -127,7 +134,7 @@ class Survey {
   #previousUs: number | undefined;
   /** The number of lines that are later than the line before, minus the number that are earlier. */
   #trend = 0;
-  /** The process has just begun. */
+  /** True if the process has just started and has not discovered any member yet. */
   #knowsNobody = false;
   readonly #passingMembers = new Set<number>();
   #configurations = 0;
@@ -153,7 +160,7 @@ class Survey {
     if (this.#firstUs === undefined) return undefined;
     const own = [...this.#self].filter((ref) => refKindOf(ref) !== 'name');
     this.#members.joinOwn(own);
-    // Members may bear one and the same name: that alone does not make them one.
+    // Different members may have the same name, so a name alone must not merge them.
     for (const ref of this.#self) this.#members.join([...own.slice(0, 1), ref]);
     return {
       ...log,
@@ -189,18 +196,18 @@ class Survey {
     this.#mayBePreUs = mayBePre === true ? atUs : undefined;
   }
 
-  /** A server may come back under another id, and never under one that it had before. */
+  /** Records a self-reference. A server may restart with a new id, but never returns to an earlier one. */
   #speak(member: MemberRef): void {
     const kind = refKindOf(member);
     if (this.#speaking.get(kind) === member) return;
-    // An address may be given again.
+    // An address may be reassigned.
     if (this.#self.has(member) && (kind !== 'address' || ++this.#returns > RETURNS_MAX))
       throw new NotOneServer('holds the lines of several servers');
     this.#speaking.set(kind, member);
     this.#self.add(member);
   }
 
-  /** Somebody who takes part. */
+  /** Records a member that the log mentions. */
   #meet(member: MemberRef): void {
     if (member === '' || this.#met.has(member)) return;
     if (this.#met.size >= MEMBERS_MAX) throw new NotOneServer('names more members than a cluster can have');
@@ -259,7 +266,7 @@ class Survey {
         this.#meet(fact.voter);
         break;
       case 'leader':
-        // A name in a payload may be another one than in the list of members.
+        // A name in a gossip payload may differ from the one in the member list.
         if (fact.isHearsay !== true) this.#meet(fact.leader ?? '');
         break;
       case 'preVotes':

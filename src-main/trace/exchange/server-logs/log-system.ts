@@ -1,4 +1,4 @@
-/** Which system wrote a log, by what its lines say. Pure. */
+/** Detects which system wrote a log from its lines. */
 import { etcdFacts } from './etcd-facts.ts';
 import type { Fact } from './facts.ts';
 import { hashicorpFacts } from './hashicorp-facts.ts';
@@ -7,7 +7,7 @@ import { LogLines, type LogLine } from './log-line.ts';
 export const LOG_SYSTEMS = ['etcd', 'hashicorp/raft'] as const;
 export type LogSystem = (typeof LOG_SYSTEMS)[number];
 
-/** Of a log that begins with a crash of another program, or with what its container says. */
+/** The number of lines to examine. A log may start with another program's crash or with container output. */
 export const LOOKED_AT_LINES = 5_000;
 
 const READERS: Readonly<Record<LogSystem, (line: LogLine) => readonly Fact[]>> = {
@@ -15,14 +15,14 @@ const READERS: Readonly<Record<LogSystem, (line: LogLine) => readonly Fact[]>> =
   'hashicorp/raft': hashicorpFacts,
 };
 
-/** What is worth nothing here: other programs say the like. */
+/** The fact kinds that do not identify a system, because other programs log similar lines. */
 const COMMON: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>(['stop', 'version', 'begin', 'alias']);
 
 export function factsOf(system: LogSystem, line: LogLine): readonly Fact[] {
   return READERS[system](line);
 }
 
-/** undefined while none of the lines tells. */
+/** Returns the system that wrote the lines, or undefined if none of them identifies it. */
 export function systemOf(texts: Iterable<string>): LogSystem | undefined {
   const lines = new LogLines(2000);
   let looked = 0;

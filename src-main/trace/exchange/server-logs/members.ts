@@ -1,4 +1,6 @@
-/** Who is who: a member goes by an id, addresses and a name, and each line of a log uses one of them. */
+/**
+ * Resolves member identities. A member has an id, addresses and a name, and each log line uses one of them.
+ */
 import type { NodeId } from '../../../consensus/replica.ts';
 import { isNode } from '../../model/events.ts';
 import { isSourceName } from '../form.ts';
@@ -6,10 +8,10 @@ import type { MemberRef } from './facts.ts';
 
 const NAME_LENGTH_MAX = 32;
 
-/** All by which one member is known. */
+/** All references to one member. */
 interface Known {
   readonly refs: Set<MemberRef>;
-  /** The first id that it had. */
+  /** The member's first id. */
   id: MemberRef | undefined;
   called: string | undefined;
 }
@@ -18,14 +20,16 @@ export class Members {
   readonly #known = new Map<MemberRef, Known>();
   #names: ReadonlyMap<Known, NodeId> | undefined;
 
-  /** All of these name the server that wrote one log: it may have come back with another id. */
+  /** Merges the references to the server that wrote one log. It may have restarted with a different id. */
   joinOwn(refs: readonly MemberRef[]): void {
     const [first, ...rest] = refs;
     if (first === undefined) return;
     for (const ref of rest) this.#merge(this.#of(first), this.#of(ref));
   }
 
-  /** All of these are one member, as far as an address does not stand for one after the other. */
+  /**
+   * Merges references to one member, unless they have different ids. That happens when an address is reused.
+   */
   join(refs: readonly MemberRef[], called?: string): void {
     const [first, ...rest] = refs.filter((ref) => ref !== '');
     if (first === undefined) return;
@@ -47,7 +51,7 @@ export class Members {
     if (ref !== '') this.#of(ref);
   }
 
-  /** What the member is called in the trace: by its own name as far as it can be, else by its id. */
+  /** Returns the member's node name in the trace, based on its name if it has one and on its id otherwise. */
   nodeOf(ref: MemberRef): NodeId {
     this.#names ??= this.#nameAll();
     const known = this.#known.get(ref);
@@ -57,7 +61,7 @@ export class Members {
     return this.nodeOf(ref);
   }
 
-  /** A reason with the members that stand in braces in it. */
+  /** Replaces the member references in braces with node names. */
   reason(text: string): string {
     return text.replace(/\{([^{}]*)\}/g, (_braced, ref: string) =>
       ref === '' ? 'nobody' : this.nodeOf(ref),
@@ -103,7 +107,7 @@ export class Members {
   }
 }
 
-/** Of a UUID the beginning tells it from the others. */
+/** Shortens a UUID to its first eight characters. */
 function shortOf(ref: MemberRef): string {
   return /^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f-]+$/i.test(ref) ? ref.slice(0, 8) : ref;
 }
@@ -115,7 +119,7 @@ export function refKindOf(ref: MemberRef): RefKind {
   return /[:/]/.test(ref) ? 'address' : 'id';
 }
 
-/** A name that nodes of a trace can have: it begins with a letter. */
+/** Converts a name to a valid node name, which must start with a letter. */
 function nameOf(called: string): NodeId {
   const plain = called.replace(/[^A-Za-z0-9_-]+/g, '-').replace(/^-+|-+$/g, '');
   const name = (/^[A-Za-z]/.test(plain) ? plain : `n${plain}`).slice(0, NAME_LENGTH_MAX);

@@ -1,6 +1,6 @@
 /**
- * The second reading: what all servers told, in one order. Clocks leave it open who was first where two lines are close, so whatever follows from a line
- * of another server waits for that line.
+ * The second pass, which merges all servers' facts into one sequence. Clocks cannot order lines that are
+ * close in time, so a line that depends on another server's line waits for it.
  */
 import type { NodeId } from '../../../consensus/replica.ts';
 import { readLines } from '../lines.ts';
@@ -15,21 +15,21 @@ import { resolveCandidacy } from './pre-votes.ts';
 import { knownUntilUs, type LoggingServer } from './servers.ts';
 
 const SECOND_US = 1_000_000;
-/** Clocks that were put together are not further apart; what is later is about something else. */
+/** The maximum skew between aligned clocks. A matching line that is later than this is unrelated. */
 const WAITS_MAX_US = 5 * SECOND_US;
 const QUIET_US = 50_000;
 const STARTS_WITHIN_US = 5 * SECOND_US;
 
-/** Nothing more is told: the server begins anew behind this, or its log ends. */
+/** Marks the end of an incarnation: either the server restarts after this, or its log ends. */
 export interface Ended {
   readonly kind: 'ended';
   readonly isLast: boolean;
 }
 
-/** What one line told, or the end of it. */
+/** The facts of one line, or an end marker. */
 export interface Heard {
   readonly node: NodeId;
-  /** By the common clock, in microseconds since 1970. */
+  /** Microseconds since 1970, on the common clock. */
   readonly atUs: number;
   readonly facts: readonly (Fact | Ended)[];
 }
@@ -38,9 +38,9 @@ export interface Merging {
   readonly servers: readonly LoggingServer[];
   readonly clocks: readonly ServerClock[];
   readonly members: Members;
-  /** What a line of one server shows of another's. */
+  /** The actions of each server that are visible in other logs. */
   readonly causes: ReadonlyMap<Cause, Placed>;
-  /** Told of each file as it is read. */
+  /** Receives the progress of reading each file. */
   readonly progress: (file: string, bytesRead: number) => void;
 }
 
@@ -53,7 +53,7 @@ class Merge {
   readonly #streams: Generator<Heard>[];
   readonly #heads: (Heard | undefined)[];
   readonly #causes: ReadonlyMap<Cause, Placed>;
-  /** How often each cause was told, and how often it was shown. */
+  /** The number of times that each cause was emitted. `#shown` counts its effects. */
   readonly #told = new Map<Cause, number>();
   readonly #shown = new Map<Cause, number>();
 
@@ -77,7 +77,7 @@ class Merge {
     return first;
   }
 
-  /** @param waiting servers whose next line waits for this one */
+  /** @param waiting The servers whose next line is waiting for this one. */
   *#take(server: number, waiting: ReadonlySet<number>): Generator<Heard> {
     const head = this.#heads[server];
     if (head === undefined) return;
@@ -86,7 +86,7 @@ class Merge {
       const shown = (this.#shown.get(cause) ?? 0) + 1;
       this.#shown.set(cause, shown);
       const { server: at = server, times = 0 } = this.#causes.get(cause) ?? {};
-      // Two that wait for each other: their clocks were set in between.
+      // Two servers are waiting for each other, so a clock must have changed in between.
       if (behind.has(at)) continue;
       const isNear = (): boolean => (this.#heads[at]?.atUs ?? Infinity) < head.atUs + WAITS_MAX_US;
       while ((this.#told.get(cause) ?? 0) < Math.min(shown, times) && isNear()) yield* this.#take(at, behind);
@@ -116,7 +116,7 @@ function nextOf(stream: Generator<Heard> | undefined): Heard | undefined {
   return next === undefined || next.done === true ? undefined : next.value;
 }
 
-/** Lines that tell nothing are left out. */
+/** Yields the facts of one server, skipping lines that have none. */
 function* heardFrom(
   { node, logs }: LoggingServer,
   clock: ServerClock | undefined,
@@ -126,7 +126,7 @@ function* heardFrom(
   let isUp = false;
   let isBeginning = false;
   let tellsBegins = false;
-  // The last stretch without lines: a process may write some before the one that says that it begins.
+  // The last interval without lines. A process may log a few lines before the one that marks its start.
   let quiet = { fromUs: -Infinity, toUs: -Infinity };
   const at = (us: number): number => (clock === undefined ? us : commonUs(clock, us));
   for (const log of logs) {
@@ -144,12 +144,12 @@ function* heardFrom(
         (fact) => fact.kind !== 'members' || !passingMembers.has(++members),
       );
       tellsBegins ||= facts.some(({ kind }) => kind === 'begin');
-      // Vault makes its Raft anew while its process lives.
+      // Vault can recreate its Raft instance without restarting the process.
       const begins =
         !isBeginning && facts.some(({ kind }) => kind === 'begin' || (kind === 'start' && !tellsBegins));
       const isBehindQuiet = ownUs - lastUs <= QUIET_US && quiet.toUs > ownUs - STARTS_WITHIN_US;
       const endedUs = isBehindQuiet ? quiet.fromUs : lastUs;
-      // All lines before may be those with which this very process began.
+      // All earlier lines may belong to the startup of this same process.
       if (begins && isUp && endedUs !== -Infinity)
         yield { node, atUs: at(endedUs), facts: [{ kind: 'ended', isLast: false }] };
       if (begins) isBeginning = true;

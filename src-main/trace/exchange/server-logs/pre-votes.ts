@@ -1,11 +1,14 @@
 /**
- * hashicorp/raft logs "entering candidate state" with the next term both for a pre-vote, which does not enter that term, and for a real
- * candidacy. This module tells the two apart. Pure.
+ * Distinguishes pre-votes from real candidacies. hashicorp/raft logs "entering candidate state" with the next
+ * term for both, although a pre-vote does not enter that term.
  */
 import type { Fact } from './facts.ts';
 import type { SurveyedLog } from './log-survey.ts';
 
-/** If one server logs a pre-vote, the whole cluster is taken to use them: a pre-vote that gets no answer leaves no line of its own. */
+/**
+ * If one server logs a pre-vote, the whole cluster is assumed to use them, because an unanswered pre-vote
+ * produces no line of its own.
+ */
 export function resolvePreVotes(logs: readonly SurveyedLog[]): readonly SurveyedLog[] {
   if (!logs.some(({ hasPreVotes }) => hasPreVotes)) return logs;
   return logs.map((surveyed) => {
@@ -15,7 +18,10 @@ export function resolvePreVotes(logs: readonly SurveyedLog[]): readonly Surveyed
   });
 }
 
-/** Returns the fact, or the pre-candidacy that it stands for. `atUs` is the time of its line, by the clock of its server. */
+/**
+ * Returns the fact, or the pre-candidacy that it represents. `atUs` is the time of its line on its server's
+ * clock.
+ */
 export function resolveCandidacy<F extends Fact>(
   fact: F,
   atUs: number,

@@ -1,4 +1,7 @@
-/** What whoever looks at a run made of logs has to know: who gave none, what they lack, and how their clocks stood. In sentences. Pure. */
+/**
+ * Builds the notes for a run imported from logs: which logs are missing or incomplete, and how far the clocks
+ * were off.
+ */
 import type { NodeId } from '../../../consensus/replica.ts';
 import { clockTime, commonUs, type Setting, type ServerClock } from './clocks.ts';
 import type { Hole } from './holes.ts';
@@ -6,7 +9,7 @@ import type { LoggingServer } from './servers.ts';
 
 export interface Remark {
   readonly text: string;
-  /** The stretch that it is about, by the common clock; absent: the whole run. */
+  /** The time range that the note refers to, on the common clock. Absent if it refers to the whole run. */
   readonly fromUs?: number;
   readonly toUs?: number;
 }
@@ -20,7 +23,7 @@ export interface Remarked {
 
 const SECOND_US = 1_000_000;
 const MINUTE_US = 60 * SECOND_US;
-/** Clocks that are kept by NTP are closer. */
+/** The smallest offset worth reporting. Clocks synchronised by NTP differ by less. */
 const NOTABLE_US = SECOND_US / 4;
 const SURE_US = 2 * SECOND_US;
 
@@ -113,7 +116,7 @@ function remarkOnHole({ node, fromUs, toUs }: Hole): Remark {
   };
 }
 
-/** A log that is much shorter than the others, though nobody can say that its server wrote then. */
+/** Reports logs that cover much less time than the others, even if nothing proves that lines are missing. */
 function remarksOnEnds(
   servers: readonly LoggingServer[],
   clocks: readonly ServerClock[],
@@ -151,7 +154,7 @@ function remarksOnEnds(
   });
 }
 
-/** `5 h 30 min`, `3.02 s`, `4 ms`. */
+/** Formats a duration, such as `5 h 30 min`, `3.0 s` or `4 ms`. */
 function span(us: number): string {
   if (us < SECOND_US) return `${Math.ceil(us / 1_000)} ms`;
   if (us < MINUTE_US) return `${(us / SECOND_US).toFixed(1)} s`;

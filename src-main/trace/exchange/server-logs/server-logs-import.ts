@@ -1,6 +1,6 @@
 /**
- * Makes one run of the logs of a cluster's servers. They are read twice: first to learn whose they are, how their clocks stood and who led; then line by
- * line, all of them together, into events.
+ * Imports the server logs of a cluster as one run. The first pass identifies the servers, their clock offsets
+ * and the leaders. The second merges all lines and converts them to events.
  */
 import { v7 as uuid } from 'uuid';
 import { importedHeader } from '../imported-header.ts';
@@ -15,11 +15,11 @@ import { ServerRun, type Recording } from './server-run.ts';
 import { silencedLeaders } from './silenced-leaders.ts';
 
 const DAY_US = 86_400 * 1_000_000;
-/** Times of a trace reach no further. */
+/** The longest time range that a trace can represent. */
 const LASTS_MAX_US = 50 * DAY_US;
 const TITLE_LENGTH_MAX = 120;
 
-/** @throws ExchangeRefused that names the file and the remedy */
+/** @throws ExchangeRefused with the file at fault and a suggested fix. */
 export function importServerLogs(job: ImportJob): ImportedRun {
   const files = logFilesOf(job);
   const progress = new FilesProgress(files, job.progress);
@@ -72,7 +72,7 @@ interface Task {
   run(): void;
 }
 
-/** What no line tells at its moment, the last one first. */
+/** Returns the inferred changes that have no log line of their own, latest first. */
 function tasksBetweenLines(cluster: SurveyedCluster, run: ServerRun): Task[] {
   const { leaderships, holes } = cluster;
   const tasks: Task[] = silencedLeaders(cluster).map(({ leadership, atUs, reason }) => ({
@@ -90,7 +90,7 @@ function tasksBetweenLines(cluster: SurveyedCluster, run: ServerRun): Task[] {
   return tasks.sort((a, b) => b.atUs - a.atUs);
 }
 
-/** Times of the run, from its first line on. */
+/** Converts common-clock times to run times, which start at the first line. */
 class RunClock implements Recording {
   readonly #clock: SourceClock;
   readonly #nodes: SurveyedCluster['nodes'];
@@ -119,7 +119,7 @@ class RunClock implements Recording {
 
   readonly miss: Recording['miss'] = (source) => this.#clock.miss(source);
 
-  /** A row of the trace, so that whoever opens the run finds it. */
+  /** Converts a note to a bookmark row, so that it is visible when the run is opened. */
   bookmark({ text, fromUs, toUs }: Remark, now: string): Record<string, string | number | null> {
     const fromNs = fromUs === undefined ? null : this.#ns(fromUs);
     const toNs = toUs === undefined ? null : this.#ns(toUs);

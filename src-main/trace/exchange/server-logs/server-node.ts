@@ -1,14 +1,14 @@
-/** One member of a cluster as its log, or those of the others, tell of it: turns what was told into the events that it stands for. Pure. */
+/** Tracks one member from its own log or from other members' logs, and converts facts to events. */
 import type { Configuration, LogIndex, NodeId, Role, Term } from '../../../consensus/replica.ts';
 import type { EventPayload, Provenance, Via } from '../../model/events.ts';
 import type { LogRun } from '../../model/state.ts';
 import { UNKNOWN_TERM } from '../etcd-log.ts';
 import type { LogEnd } from './facts.ts';
 
-/** An event of a node, and how it is known. */
+/** A node's event with its provenance. */
 export type Known = EventPayload & Provenance & { readonly via: Via };
 
-/** What a member comes up with, as far as it says so. */
+/** The initial state of a member, as far as its log reports it. */
 interface Found {
   readonly term?: Term | undefined;
   readonly applied?: LogIndex | undefined;
@@ -22,15 +22,15 @@ export class ServerNode {
   term: Term = 0;
   role: Role = 'follower';
   leader: NodeId | null = null;
-  /** Whether it was heard of since it last ended. */
+  /** True if the member has been seen since it last exited. */
   isUp = false;
-  /** Where its log ended when it was last told. */
+  /** The last reported end of the member's Raft log. */
   last: LogEnd = { index: 0, term: 0 };
   readonly #granted = new Set<NodeId>();
   #votedFor: NodeId | null = null;
-  /** The term of its current candidacy or leadership, if a log line gives that term. */
+  /** The term of the current candidacy or leadership, if a log line gives that term. */
   #loggedTerm: Term | undefined;
-  /** Why its next change of role comes. */
+  /** The reason for the next role change. */
   #reason: string | undefined;
   #configuration: Configuration | undefined;
   readonly #links = new Map<NodeId, boolean>();
@@ -39,7 +39,7 @@ export class ServerNode {
     this.id = id;
   }
 
-  /** It comes up, or is found running, where no line tells of its start. */
+  /** Starts the member. This is also used when it is found running without a logged start. */
   start({ term = this.term, applied = 0, last }: Found, via: Via): Known {
     this.isUp = true;
     this.term = term;
@@ -67,7 +67,7 @@ export class ServerNode {
     this.#reason = reason;
   }
 
-  /** undefined for a term that it is in already. */
+  /** Enters a higher term. Returns no events if the member is already in that term or a later one. */
   enterTerm(term: Term | undefined, via: Via, reason = this.#reason ?? 'it heard of it'): Known[] {
     if (term === undefined || term <= this.term) return [];
     const from = this.term;
@@ -76,14 +76,14 @@ export class ServerNode {
     return [{ kind: 'term', from, to: term, reason, via }];
   }
 
-  /** @param isAssumed `term` is a guess */
+  /** @param isAssumed True if `term` is a guess. */
   become(to: Role, term: Term | undefined, via: Via, isAssumed = false): Known[] {
     const reason = this.#reason ?? this.#ownReason(to);
     const events = this.enterTerm(term, via, reason);
-    // A candidate that stands again says so, though its role is the same.
+    // A candidate that starts another election gets a role event even though its role is unchanged.
     const isAgain = to === 'candidate' || to === 'pre-candidate';
     if (to === this.role && !isAgain) return events;
-    // A leader leads the term in which it was a candidate.
+    // A leader's term is the term of its candidacy.
     const logged = isAssumed ? undefined : (term ?? (to === 'leader' ? this.#loggedTerm : undefined));
     this.#loggedTerm = to === 'candidate' || to === 'leader' ? logged : undefined;
     const assumed = to === 'leader' && this.isTermAssumed ? ASSUMED : {};
@@ -97,12 +97,12 @@ export class ServerNode {
       : events;
   }
 
-  /** Whether no log line gives the term of its current candidacy or leadership. */
+  /** True if no log line gives the term of the current candidacy or leadership. */
   get isTermAssumed(): boolean {
     return this.#loggedTerm !== this.term;
   }
 
-  /** @param isAssumed `term` is a guess */
+  /** @param isAssumed True if `term` is a guess. */
   follow(leader: NodeId | null, term: Term | undefined, via: Via, isAssumed = false): Known[] {
     const events = this.enterTerm(term, via, leader === null ? undefined : `${leader} leads it`);
     if (leader === this.leader) return events;
@@ -118,14 +118,14 @@ export class ServerNode {
     return [...events, { kind: 'vote', term, candidate, reason, via }];
   }
 
-  /** A candidate has an answer. */
+  /** Counts a vote reply that this candidate received. */
   count(voter: NodeId, term: Term, isPre: boolean, granted: boolean, needed: number, via: Via): Known {
     if (granted) this.#granted.add(voter);
     const votes = this.#granted.size;
     return { kind: 'tally', term, ...(isPre ? { pre: true } : {}), voter, granted, votes, needed, via };
   }
 
-  /** undefined where it went by the same before. */
+  /** Sets the configuration. Returns no events if it is unchanged. */
   configure(configuration: Configuration, via: Via): Known[] {
     if (JSON.stringify(configuration) === JSON.stringify(this.#configuration)) return [];
     this.#configuration = configuration;
@@ -139,13 +139,13 @@ export class ServerNode {
     return events;
   }
 
-  /** How many votes elect a leader, as far as this member knows. */
+  /** Returns the number of votes needed to elect a leader, according to this member's configuration. */
   needed(members: number): number {
     const voters = this.#configuration?.voters.length ?? 0;
     return Math.floor((voters === 0 ? members : voters) / 2) + 1;
   }
 
-  /** undefined where the link was so before. */
+  /** Sets the state of a link. Returns no events if it is unchanged. */
   link(peer: NodeId, isUp: boolean, reason: string): Known[] {
     if (this.#links.get(peer) === isUp) return [];
     this.#links.set(peer, isUp);
@@ -159,7 +159,7 @@ export class ServerNode {
   }
 }
 
-/** Only the term of the last entry is told. */
+/** Builds term runs for a log of which only the last entry's term is known. */
 function runsUpTo({ index, term }: LogEnd): LogRun[] {
   const runs: LogRun[] = index > 1 ? [{ first: 1, last: index - 1, term: UNKNOWN_TERM }] : [];
   return index === 0 ? runs : [...runs, { first: index, last: index, term }];

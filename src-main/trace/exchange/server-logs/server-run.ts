@@ -1,4 +1,4 @@
-/** What the servers of a cluster told, one after the other, as events of a run. Pure but for where the events go. */
+/** Converts the merged facts of a cluster's servers to the events of a run. */
 import type { Configuration, NodeId } from '../../../consensus/replica.ts';
 import type { EventId } from '../../model/events.ts';
 import { byNumber } from '../../model/reducer.ts';
@@ -10,17 +10,17 @@ import type { Ended, Heard } from './merged-logs.ts';
 import { ServerNode, type Known } from './server-node.ts';
 import { VoteMessages } from './vote-messages.ts';
 
-/** Where the events go; each belongs to the moment that was named last. */
+/** The destination for events. Each event gets the time most recently passed to `moment`. */
 export interface Recording {
   moment(atUs: number): void;
-  /** The source starts, or starts again. */
+  /** Starts a new incarnation of the source. */
   begin(source: string): void;
   record(source: string, event: Known, cause?: EventId): EventId;
-  /** The source did something that no line tells of. */
+  /** Records a gap for something that the source did but did not log. */
   miss(source: string): void;
 }
 
-/** What only a member that runs can tell. */
+/** The facts that only a running member can log. */
 type ToldOfRunning = Extract<
   Fact,
   {
@@ -48,14 +48,14 @@ export class ServerRun {
   readonly #nodes = new Map<NodeId, ServerNode>();
   readonly #complaints = new Map<NodeId, Complaints>();
   readonly #messages: VoteMessages;
-  /** Its log has no more lines of this life, and nobody has said yet that it is gone. */
+  /** The incarnations whose log has ended but whose exit has not been confirmed yet. */
   readonly #silent = new Map<NodeId, { incarnation: number }>();
   readonly #incarnations = new Map<NodeId, number>();
-  /** Processes that have no replica yet. */
+  /** The processes that have started but have no replica yet. */
   readonly #beginning = new Set<NodeId>();
-  /** The signal by which it ends, where it said that it will. */
+  /** The signal that each process reported when it began to shut down. */
   readonly #stopping = new Map<NodeId, string>();
-  /** Whose start stands in a log, since it last ended. */
+  /** The nodes whose current incarnation has a logged start. */
   readonly #started = new Set<NodeId>();
 
   constructor(facts: RunFacts, to: Recording) {
@@ -66,14 +66,14 @@ export class ServerRun {
     this.#messages = new VoteMessages(to, facts.counted, new Set(telling.map(({ node }) => node)));
   }
 
-  /** In the order in which it happened. */
+  /** Processes one line. Lines must be passed in time order. */
   take({ node: id, atUs, facts }: Heard): void {
     this.#to.moment(atUs);
     this.#endCrowds(atUs);
     for (const fact of facts) this.#told(this.#node(id), fact, atUs);
   }
 
-  /** What its own log does not tell: a leadership begins or ends. */
+  /** Starts or ends a leadership that is inferred from other servers' logs. */
   lead({ leader, term, isTermAssumed }: Leadership, atUs: number, begins: boolean): void {
     this.#to.moment(atUs);
     const node = this.#running(leader, term);
@@ -83,7 +83,7 @@ export class ServerRun {
     } else this.#depose(node, term, 'nobody followed it any more');
   }
 
-  /** Others have another leader, and its log says nothing of that. */
+  /** Deposes a leader that was replaced while its own log was silent. */
   silence({ leader, term }: Leadership, atUs: number, reason: string): void {
     this.#to.moment(atUs);
     const node = this.#node(leader);
@@ -97,7 +97,7 @@ export class ServerRun {
     this.#recordAll(node, node.follow(null, undefined, 'derived'));
   }
 
-  /** The log of the node has lines again behind a stretch that it lacks. */
+  /** Records a gap at the point where the node's log resumes. */
   miss(id: NodeId, atUs: number): void {
     this.#to.moment(atUs);
     this.#running(id, undefined);
@@ -114,7 +114,8 @@ export class ServerRun {
         this.#beginning.delete(node.id);
         this.#leaveSilently(node.id);
         this.#stopping.delete(node.id);
-        // A process may make its replica anew. One that only the logs of others spoke of begins here.
+        // A process may recreate its replica. A node known only from other logs starts a new incarnation
+        // here.
         if (node.isUp && this.#started.has(node.id))
           this.#recordAll(node, node.become('follower', fact.term, 'log'));
         else this.#begin(node, node.start(fact, 'log'));
@@ -140,7 +141,8 @@ export class ServerRun {
         this.#beginning.add(node.id);
         return;
       default:
-        // What a process says of its replica before it has one is about an empty one.
+        // Ignore Raft messages that a process logs before its replica has started, because they describe an
+        // empty replica.
         if (!this.#beginning.has(node.id)) this.#change(this.#running(node.id, undefined), fact, atUs);
     }
   }
@@ -208,7 +210,7 @@ export class ServerRun {
     }
   }
 
-  /** Without a log of its own, a candidate is known by those whom it asks. */
+  /** Infers the candidacy of a member without a log from the vote requests that others received. */
   #meetCandidate(id: NodeId, { pre, term }: Extract<Fact, { kind: 'cast' }>): void {
     if (pre || term === undefined || this.#logging.has(id)) return;
     const candidate = this.#running(id, term - 1);
@@ -232,7 +234,7 @@ export class ServerRun {
     this.#recordAll(node, node.follow(id, known, 'log', term === undefined));
   }
 
-  /** A leader says so; the other may not have written a line about it. */
+  /** Infers from a leader's log that a member follows it. The follower may not have logged this. */
   #isFollowed(leader: ServerNode, id: NodeId): void {
     const follower = this.#running(id, leader.term);
     if (leader.role !== 'leader' || follower.term > leader.term) return;
@@ -258,7 +260,10 @@ export class ServerRun {
     this.#to.record(node.id, started);
   }
 
-  /** A log may begin in the middle of a life, and some members have none. */
+  /**
+   * Returns a node, starting it if necessary. A log may begin while the server is already running, and some
+   * members have no log.
+   */
   #running(id: NodeId, term: number | undefined): ServerNode {
     const node = this.#node(id);
     if (!node.isUp)
@@ -266,7 +271,9 @@ export class ServerRun {
     return node;
   }
 
-  /** Its lines end. That it is gone is certain where it said so, or begins anew later. */
+  /**
+   * Handles the end of a node's lines. Its exit is certain only if it logged a shutdown or restarts later.
+   */
   #end(node: ServerNode, isLast: boolean): void {
     if (!node.isUp) return;
     const signal = this.#stopping.get(node.id);
@@ -275,13 +282,16 @@ export class ServerRun {
     else if (!isLast) this.#silent.set(node.id, { incarnation });
   }
 
-  /** Others lost it, or it begins anew: until now it may have been alive. */
+  /**
+   * Records the exit of a silent node once others lose contact with it or it restarts. Until then it may have
+   * been running.
+   */
   #leaveSilently(id: NodeId): void {
     const silent = this.#silent.get(id);
     if (silent !== undefined) this.#exit(id, silent.incarnation);
   }
 
-  /** Without a signal: it crashed, or was killed in a way that lets nobody write. */
+  /** Records an exit. Without a signal, the process crashed or was killed before it could log anything. */
   #exit(id: NodeId, of: number, signal?: string): void {
     this.#silent.delete(id);
     this.#stopping.delete(id);

@@ -1,4 +1,4 @@
-/** Which logs are those of one server: a rotated log is several files, and some logs never say whose they are. */
+/** Groups log files by server. A rotated log has several files, and some logs never identify their server. */
 import type { NodeId } from '../../../consensus/replica.ts';
 import { byNumber } from '../../model/reducer.ts';
 import type { MemberRef } from './facts.ts';
@@ -6,26 +6,26 @@ import type { SurveyedLog } from './log-survey.ts';
 import { refKindOf, type Members } from './members.ts';
 import { nameRef } from './values.ts';
 
-/** A server that gave a log. */
+/** A server whose log was provided. */
 export interface LoggingServer {
   readonly node: NodeId;
-  /** In order of time. */
+  /** The server's log files, in time order. */
   readonly logs: readonly SurveyedLog[];
-  /** Nothing in its logs tells which member it is. */
+  /** True if the logs do not identify the member, so the node is named after its file. */
   readonly isNamedByFile: boolean;
 }
 
 const SECOND_US = 1_000_000;
 
 /**
- * Up to where the lines of a log are known from those before it: two files may hold the same ones. Where one just follows on the other, a moment may be
- * in both.
+ * Returns the time up to which a file's lines duplicate those of earlier files. If the file merely continues
+ * the previous one, nothing is skipped, because both may contain the same timestamp.
  */
 export function knownUntilUs({ firstUs }: Pick<SurveyedLog, 'firstUs'>, lastUs: number): number {
   return firstUs < lastUs - SECOND_US ? lastUs : -Infinity;
 }
 
-/** What the server told of elections, each thing once. */
+/** Returns the server's election facts without duplicates. */
 export function sharedIn({ logs }: LoggingServer): SurveyedLog['shared'] {
   let lastUs = -Infinity;
   return logs.flatMap((log) => {
@@ -57,7 +57,10 @@ export function serversOf(logs: readonly SurveyedLog[], members: Members): Loggi
     .sort((a, b) => byNumber(a.node, b.node));
 }
 
-/** Better than an id of 36 digits, where every server has a file name of its own. */
+/**
+ * Names servers after their files if each has a distinct file name, which is more readable than a
+ * 36-character id.
+ */
 function nameByFiles(owners: ReadonlyMap<SurveyedLog, MemberRef>, members: Members): void {
   const byStem = new Map<string, MemberRef>();
   for (const [{ name }, owner] of owners) {
@@ -69,12 +72,15 @@ function nameByFiles(owners: ReadonlyMap<SurveyedLog, MemberRef>, members: Membe
   for (const [stem, owner] of byStem) members.join([owner], stem);
 }
 
-/** A log in JSON of hashicorp/raft says whom it speaks to, never who it is: it is that of whoever is left. */
+/**
+ * Determines which member wrote each log. A JSON log from hashicorp/raft names only its peers, so its owner
+ * is found by elimination.
+ */
 function ownersOf(logs: readonly SurveyedLog[], members: Members): Map<SurveyedLog, MemberRef> {
   const owners = new Map<SurveyedLog, MemberRef>();
   for (const log of logs) {
     const refs = [...log.self];
-    // Several members may bear one and the same name.
+    // Prefer an id or address, because several members may have the same name.
     const self = refs.find((ref) => refKindOf(ref) !== 'name') ?? refs[0];
     if (self !== undefined) owners.set(log, self);
   }
@@ -97,7 +103,7 @@ function candidatesFor(
   members: Members,
 ): MemberRef[] {
   const isOther = (ref: MemberRef): boolean => [...log.others].some((other) => members.isSame(other, ref));
-  // Another log of the same time is that of another server.
+  // A log that overlaps in time must belong to a different server.
   const isTaken = (ref: MemberRef): boolean =>
     [...owners].some(([other, owner]) => members.isSame(owner, ref) && overlaps(other, log));
   const left: MemberRef[] = [];
@@ -115,7 +121,10 @@ function isIn(node: NodeId, fileName: string): boolean {
   return fileName.toLowerCase().includes(node.toLowerCase());
 }
 
-/** `consul-1.log.2` is a log of consul-1, and so is `consul-1-2024-05-01T10-00-00.000.log`. */
+/**
+ * Removes extensions and rotation suffixes: `consul-1.log.2` and `consul-1-2024-05-01T10-00-00.000.log` both
+ * give `consul-1`.
+ */
 export function stemOf(fileName: string): string {
   const stem = fileName
     .replace(/[-_.]\d{4}-?\d\d-?\d\d(?:[T_-][\d.-]+)?(?=\.|$)/, '')

@@ -1,14 +1,14 @@
-/** Leaders that others replaced while their own logs were silent: they stood still, or were gone. Pure. */
+/** Finds leaders that were replaced while their own logs were silent, because they had stalled or exited. */
 import { clockTime, commonUs } from './clocks.ts';
 import type { SurveyedCluster } from './cluster-survey.ts';
 import type { Leadership } from './leaderships.ts';
 
-/** Whoever runs and is not cut off hears of another leader, or misses its followers, and logs so, sooner than this. */
+/** A running, connected leader logs a new leader or the loss of its followers within this time. */
 const HEARD_WITHIN_US = 1_000_000;
 
 export interface Silenced {
   readonly leadership: Leadership;
-  /** From when on another leads. */
+  /** The time at which the next leader took over. */
   readonly atUs: number;
   readonly reason: string;
 }
@@ -32,7 +32,10 @@ export function silencedLeaders(cluster: Surveyed): Silenced[] {
   });
 }
 
-/** By the common clock. @returns undefined where it was not silent then, or ran: a leader without a quorum says so when it gives up */
+/**
+ * Returns the end of the leader's silence, on the common clock. Returns undefined if it was not silent, or
+ * was evidently running because it then logged the loss of its quorum.
+ */
 function endOfSilence(
   leader: Leadership['leader'],
   atUs: number,
