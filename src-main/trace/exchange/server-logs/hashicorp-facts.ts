@@ -8,8 +8,8 @@ import { MEMBER_SENTENCES, type Sentence } from './hashicorp-members.ts';
 import type { Fields, LogLine } from './log-line.ts';
 import { countIn, countOf, durationMs, signalOf, textIn } from './values.ts';
 
-const NO_LEADER_HEARD = 'it heard of no leader in time';
-const NO_QUORUM = 'it was cut off from a quorum, and heard none for its lease';
+const NO_LEADER_HEARD = 'it did not hear from a leader in time';
+const NO_QUORUM = 'it did not hear from a quorum before its lease expired';
 
 /** The message patterns, mostly case-insensitive. The older forms include their values in the message. */
 const SENTENCES: readonly Sentence[] = [
@@ -32,7 +32,10 @@ const SENTENCES: readonly Sentence[] = [
       ...because(NO_LEADER_HEARD),
     ],
   ],
-  [/^election timeout reached, restarting election$/i, () => because('nobody won in time')],
+  [
+    /^election timeout reached, restarting election$/i,
+    () => because('no candidate won the election in time'),
+  ],
   [
     /^(?:Node at (\S+) \[Candidate\] )?entering candidate state(?: in term (\d+))?$/i,
     (fields, [self, term]) => [
@@ -94,7 +97,7 @@ const SENTENCES: readonly Sentence[] = [
       const member = peer ?? textIn(fields, 'server-id');
       return [
         { kind: 'other', member },
-        { kind: 'link', peer: member, isUp: false, reason: `silent for ${silence(fields, took)}` },
+        { kind: 'link', peer: member, isUp: false, reason: `no response for ${silence(fields, took)}` },
       ];
     },
   ],
@@ -104,7 +107,7 @@ const SENTENCES: readonly Sentence[] = [
       const peer = serverIn(fields, 'peer', id, address);
       return [
         ...peer.facts,
-        { kind: 'link', peer: peer.ref, isUp: true, reason: 'it takes entries' },
+        { kind: 'link', peer: peer.ref, isUp: true, reason: 'the peer is accepting entries' },
         { kind: 'follower', follower: peer.ref },
       ];
     },
@@ -119,19 +122,19 @@ const SENTENCES: readonly Sentence[] = [
         ? []
         : [
             ...peer.facts,
-            { kind: 'link', peer: ref, isUp: false, reason: textIn(fields, 'error') || 'no answer' },
+            { kind: 'link', peer: ref, isUp: false, reason: textIn(fields, 'error') || 'no response' },
           ];
     },
   ],
   [/^failed to contact quorum of nodes, stepping down$/i, () => because(NO_QUORUM, { isAlone: true })],
   [
     /^(?:peer .* has newer term|peer has newer term), stopping replication/i,
-    () => because('another is in a later term'),
+    () => because('another server is in a later term'),
   ],
-  [/^new leader elected, stepping down$/i, () => because('another leads a later term')],
+  [/^new leader elected, stepping down$/i, () => because('another server is leader of a later term')],
   [
     /^lost leadership because received a requestVote with a newer term$/,
-    () => because('another asked for votes in a later term'),
+    () => because('another server requested votes in a later term'),
   ],
   [
     /^rejecting (pre-)?vote request (?:from (\S+) )?since (we have a leader|our last (?:term|index) is greater|node is not (?:in configuration|a voter))(?:: (\S+))?/i,
@@ -250,8 +253,8 @@ function silence(fields: Fields, took: string | undefined): string {
 }
 
 function refusal(why: string, leader: string): string {
-  if (/leader/i.test(why)) return `loyal to {${leader}}`;
-  return /last/i.test(why) ? 'its log is behind' : 'it is no voter';
+  if (/leader/i.test(why)) return `it still follows {${leader}}`;
+  return /last/i.test(why) ? 'the candidate’s log is behind' : 'the candidate is not a voter';
 }
 
 function savedAt(index: number | undefined): Fact[] {

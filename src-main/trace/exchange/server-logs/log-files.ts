@@ -25,11 +25,11 @@ export function logFilesOf({ file, name, more }: ImportJob): LogFile[] {
   const [known, other] = new Set(systems.filter((system) => system !== undefined));
   if (known === undefined)
     throw new ExchangeRefused(
-      `${file} holds no line of etcd, nor of a server with hashicorp/raft (Consul, Nomad, Vault). Choose another file.`,
+      `${file} contains no log lines from etcd or from a hashicorp/raft server (Consul, Nomad, Vault). Choose another file.`,
     );
   if (other !== undefined)
     throw new ExchangeRefused(
-      `${files[systems.indexOf(other)]?.file} is a log of ${other}, and ${files[systems.indexOf(known)]?.file} one of ${known}. Import the logs of one cluster at a time.`,
+      `${files[systems.indexOf(other)]?.file} was written by ${other}, but ${files[systems.indexOf(known)]?.file} by ${known}. Import the logs of one cluster at a time.`,
     );
   return files.map((one) => ({ ...one, system: known }));
 }

@@ -202,7 +202,7 @@ class Survey {
     if (this.#speaking.get(kind) === member) return;
     // An address may be reassigned.
     if (this.#self.has(member) && (kind !== 'address' || ++this.#returns > RETURNS_MAX))
-      throw new NotOneServer('holds the lines of several servers');
+      throw new NotOneServer('contains lines from several servers');
     this.#speaking.set(kind, member);
     this.#self.add(member);
   }
@@ -210,7 +210,8 @@ class Survey {
   /** Records a member that the log mentions. */
   #meet(member: MemberRef): void {
     if (member === '' || this.#met.has(member)) return;
-    if (this.#met.size >= MEMBERS_MAX) throw new NotOneServer('names more members than a cluster can have');
+    if (this.#met.size >= MEMBERS_MAX)
+      throw new NotOneServer('mentions more members than a cluster can have');
     this.#met.add(member);
     this.#members.know(member);
   }

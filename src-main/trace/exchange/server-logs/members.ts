@@ -64,7 +64,7 @@ export class Members {
   /** Replaces the member references in braces with node names. */
   reason(text: string): string {
     return text.replace(/\{([^{}]*)\}/g, (_braced, ref: string) =>
-      ref === '' ? 'nobody' : this.nodeOf(ref),
+      ref === '' ? 'an unknown node' : this.nodeOf(ref),
     );
   }
 

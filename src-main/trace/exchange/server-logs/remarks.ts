@@ -32,7 +32,7 @@ export function remarksOn({ nodes, servers, clocks, holes }: Remarked): Remark[]
   const missing = nodes.filter((node) => !logging.has(node));
   return [
     ...missing.map((node) => ({
-      text: `${node} gave no log. What is shown of it was worked out from what the others say.`,
+      text: `No log was provided for ${node}. Its state was inferred from the other logs.`,
     })),
     ...servers.filter(({ isNamedByFile }) => isNamedByFile).map(remarkOnName),
     ...servers.filter(({ logs }) => logs.every(({ shared }) => shared.length === 0)).map(remarkOnLevel),
@@ -47,13 +47,13 @@ export function remarksOn({ nodes, servers, clocks, holes }: Remarked): Remark[]
 
 function remarkOnName({ node }: LoggingServer): Remark {
   return {
-    text: `Nothing in the log of ${node} tells which member wrote it: it stands under the name of its file.`,
+    text: `The log of ${node} does not identify the member that wrote it, so the node is named after its file.`,
   };
 }
 
 function remarkOnLevel({ node }: LoggingServer): Remark {
   return {
-    text: `The log of ${node} tells nothing of elections. Servers do so at the level INFO, or more detailed.`,
+    text: `The log of ${node} contains no election messages. Servers log them at level INFO or a more detailed one.`,
   };
 }
 
@@ -70,47 +70,47 @@ function remarksOnClock(
   const isMoved = Math.abs(first.aheadUs - last.aheadUs) >= NOTABLE_US;
   if (isMoved)
     remarks.push({
-      text: `The clock of ${node} was set while it ran, or drifted: at first it was ${offWords(first.aheadUs)}, at last ${offWords(last.aheadUs)}.`,
+      text: `The clock of ${node} was changed or drifted during the run. It was ${offWords(first.aheadUs)} at first and ${offWords(last.aheadUs)} at the end.`,
       fromUs: last.fromUs,
       toUs: last.fromUs,
     });
   else if (Math.abs(last.aheadUs) >= NOTABLE_US) {
-    const zone = isZoned ? '' : ', which includes its time zone, because its log names none';
-    remarks.push({ text: `The clock of ${node} was ${offWords(last.aheadUs)}${zone}${sureWords(last)}.` });
+    const zone = isZoned ? '' : ', including any time zone difference, because its log has no time zone';
+    remarks.push({ text: `The clock of ${node} was ${offWords(last.aheadUs)}${sureWords(last)}${zone}.` });
   }
   if (last.sureUs === Infinity)
     remarks.push({
-      text: `No line that ${node} shares with another server tells how its clock stood: it is believed.`,
+      text: `The clock of ${node} could not be verified against other logs, so its timestamps are trusted.`,
     });
   else if (last.sureUs > SURE_US && Math.abs(last.aheadUs) < NOTABLE_US)
     remarks.push({
-      text: `The clock of ${node} is believed; it may have been off by up to ${span(last.sureUs)}.`,
+      text: `The clock of ${node} is assumed to be correct, but may have been off by up to ${span(last.sureUs)}.`,
     });
   return remarks;
 }
 
 function offWords(aheadUs: number): string {
-  if (Math.abs(aheadUs) < NOTABLE_US) return 'right';
+  if (Math.abs(aheadUs) < NOTABLE_US) return 'correct';
   return `${span(Math.abs(aheadUs))} ${aheadUs > 0 ? 'ahead' : 'behind'}`;
 }
 
 function sureWords({ sureUs }: Setting): string {
-  return sureUs === Infinity ? '' : ` (sure to ${span(Math.max(sureUs, 1_000))})`;
+  return sureUs === Infinity ? '' : ` (± ${span(Math.max(sureUs, 1_000))})`;
 }
 
 function remarkOnHole({ node, fromUs, toUs }: Hole): Remark {
   if (fromUs === -Infinity)
     return {
-      text: `The log of ${node} begins at ${clockTime(toUs)}, and it took part before. An older log of it may be missing.`,
+      text: `The log of ${node} starts at ${clockTime(toUs)}, but the server was active earlier. An older log file may be missing.`,
       toUs,
     };
   if (toUs === Infinity)
     return {
-      text: `The log of ${node} ends at ${clockTime(fromUs)}, and it took part later. A newer log of it may be missing.`,
+      text: `The log of ${node} ends at ${clockTime(fromUs)}, but the server was active later. A newer log file may be missing.`,
       fromUs,
     };
   return {
-    text: `The log of ${node} lacks lines between ${clockTime(fromUs)} and ${clockTime(toUs)}: others answered to what it did then.`,
+    text: `The log of ${node} is missing lines between ${clockTime(fromUs)} and ${clockTime(toUs)}. Other servers responded to it during that time.`,
     fromUs,
     toUs,
   };
@@ -142,12 +142,12 @@ function remarksOnEnds(
     const remarks: Remark[] = [];
     if (fromUs - firstUs > usualUs && !told.some((hole) => hole.fromUs === -Infinity))
       remarks.push({
-        text: `The log of ${node} begins ${span(fromUs - firstUs)} later than that of others.`,
+        text: `The log of ${node} starts ${span(fromUs - firstUs)} later than the earliest log.`,
         toUs: fromUs,
       });
     if (lastUs - toUs > usualUs && !told.some((hole) => hole.toUs === Infinity))
       remarks.push({
-        text: `The log of ${node} ends ${span(lastUs - toUs)} earlier than that of others.`,
+        text: `The log of ${node} ends ${span(lastUs - toUs)} earlier than the latest log.`,
         fromUs: toUs,
       });
     return remarks;

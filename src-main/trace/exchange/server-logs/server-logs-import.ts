@@ -37,7 +37,7 @@ export function importServerLogs(job: ImportJob): ImportedRun {
     run.take(heard);
   }
   run.finish();
-  clock.record('lab', { kind: 'run-stopped', reason: 'the logs end' });
+  clock.record('lab', { kind: 'run-stopped', reason: 'end of the logs' });
   job.spools.close();
   const remarks = remarksOn(cluster);
   const header = importedHeader(
@@ -52,8 +52,8 @@ export function importServerLogs(job: ImportJob): ImportedRun {
       notes: {
         files: files.map(({ name }) => name),
         written: cluster.versions,
-        times: 'as the servers logged them, put on one clock',
-        unknown: ['what the logs of the replicas hold', 'what is committed', 'clients', 'most messages'],
+        times: 'as the servers logged them, aligned to a common clock',
+        unknown: ['the contents of the Raft logs', 'committed entries', 'clients', 'most messages'],
         remarks: remarks.map(({ text }) => text),
       },
     },
@@ -106,7 +106,7 @@ class RunClock implements Recording {
     this.#startUs ??= atUs;
     if (atUs - this.#startUs > LASTS_MAX_US)
       throw new ExchangeRefused(
-        `The logs cover more than ${LASTS_MAX_US / DAY_US} days, which is more than a run can last. Give those of the days around the incident.`,
+        `The logs cover more than the maximum run length of ${LASTS_MAX_US / DAY_US} days. Import only the days around the incident.`,
       );
     this.#clock.lineAt(this.#ns(atUs), this.#startUs / 1e6);
     if (isFirst) this.#clock.record('lab', { kind: 'run-started', nodes: this.#nodes });

@@ -68,7 +68,11 @@ export class ServerNode {
   }
 
   /** Enters a higher term. Returns no events if the member is already in that term or a later one. */
-  enterTerm(term: Term | undefined, via: Via, reason = this.#reason ?? 'it heard of it'): Known[] {
+  enterTerm(
+    term: Term | undefined,
+    via: Via,
+    reason = this.#reason ?? 'it learned of a higher term',
+  ): Known[] {
     if (term === undefined || term <= this.term) return [];
     const from = this.term;
     this.term = term;
@@ -104,7 +108,11 @@ export class ServerNode {
 
   /** @param isAssumed True if `term` is a guess. */
   follow(leader: NodeId | null, term: Term | undefined, via: Via, isAssumed = false): Known[] {
-    const events = this.enterTerm(term, via, leader === null ? undefined : `${leader} leads it`);
+    const events = this.enterTerm(
+      term,
+      via,
+      leader === null ? undefined : `${leader} is leader of that term`,
+    );
     if (leader === this.leader) return events;
     this.leader = leader;
     const assumed = leader !== null && (isAssumed || term !== this.term) ? ASSUMED : {};
@@ -112,7 +120,7 @@ export class ServerNode {
   }
 
   vote(candidate: NodeId, term: Term, reason: string, via: Via): Known[] {
-    const events = this.enterTerm(term, via, `${candidate} asks for votes`);
+    const events = this.enterTerm(term, via, `${candidate} requested its vote`);
     if (term < this.term || this.#votedFor === candidate) return events;
     this.#votedFor = candidate;
     return [...events, { kind: 'vote', term, candidate, reason, via }];
@@ -133,7 +141,7 @@ export class ServerNode {
       { kind: 'configuration', stage: 'committed', index: this.last.index, configuration, via },
     ];
     const isLearner = configuration.learners.includes(this.id);
-    if (isLearner && this.role === 'follower') this.because('it has no vote');
+    if (isLearner && this.role === 'follower') this.because('it is not a voter');
     if (isLearner && this.role === 'follower') events.push(...this.become('learner', undefined, via));
     if (!isLearner && this.role === 'learner') events.push(...this.become('follower', undefined, via));
     return events;
@@ -153,8 +161,9 @@ export class ServerNode {
   }
 
   #ownReason(to: Role): string {
-    if (to === 'follower') return this.role === 'candidate' ? 'it was not elected' : 'its log says so';
-    if (to !== 'leader') return 'it stands for election';
+    if (to === 'follower')
+      return this.role === 'candidate' ? 'it was not elected' : 'its log gives no reason';
+    if (to !== 'leader') return 'it started an election';
     return this.#granted.size === 0 ? 'it was elected' : `votes from ${[...this.#granted].join(', ')}`;
   }
 }

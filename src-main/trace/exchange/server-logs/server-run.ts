@@ -78,9 +78,9 @@ export class ServerRun {
     this.#to.moment(atUs);
     const node = this.#running(leader, term);
     if (begins) {
-      node.because('others followed it');
+      node.because('other servers followed it');
       this.#recordAll(node, node.become('leader', term, 'derived', isTermAssumed));
-    } else this.#depose(node, term, 'nobody followed it any more');
+    } else this.#depose(node, term, 'no server followed it any more');
   }
 
   /** Deposes a leader that was replaced while its own log was silent. */
@@ -299,7 +299,12 @@ export class ServerRun {
     this.#node(id).isUp = false;
     const how =
       signal === undefined
-        ? ({ reason: 'crashed', signal: null, error: 'its log ends without a word', via: 'derived' } as const)
+        ? ({
+            reason: 'crashed',
+            signal: null,
+            error: 'its log stops with no shutdown message',
+            via: 'derived',
+          } as const)
         : ({ reason: 'stopped', signal, via: 'log' } as const);
     this.#to.record('lab', { kind: 'process-exited', node: id, of, code: null, ...how });
   }

@@ -26,8 +26,8 @@ export function silencedLeaders(cluster: Surveyed): Silenced[] {
     );
     const reason =
       isMissing || toUs === Infinity
-        ? 'others elected another while its log was silent'
-        : `it stood still, and logged nothing until ${clockTime(toUs)}`;
+        ? 'another leader was elected while its log was silent'
+        : `it stalled and logged nothing until ${clockTime(toUs)}`;
     return [{ leadership, atUs: next.fromUs, reason }];
   });
 }
