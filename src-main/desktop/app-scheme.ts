@@ -1,4 +1,4 @@
-/** `app://lab/`: the origin of the window. It holds the built page and nothing else. */
+/** Serves the built page at `app://lab/`, the origin of the window. Nothing else is served there. */
 import { protocol, type Session } from 'electron';
 import { readPageFile } from '../lab/page.ts';
 
@@ -6,10 +6,13 @@ const SCHEME = 'app';
 const HOST = 'lab';
 export const PAGE = `${SCHEME}://${HOST}/`;
 
-/** What a page may be loaded from; every other address, the network's too, is refused: the window works offline. */
+/**
+ * The schemes that a page may load from. All others, including the network, are blocked because the window
+ * works offline.
+ */
 const LOADED_FROM = new Set([`${SCHEME}:`, 'devtools:', 'data:', 'blob:']);
 
-/** Must run before Electron is ready. */
+/** Registers the `app:` scheme. This must run before Electron is ready. */
 export function declareScheme(): void {
   protocol.registerSchemesAsPrivileged([
     { scheme: SCHEME, privileges: { standard: true, secure: true, supportFetchAPI: true, codeCache: true } },
@@ -20,7 +23,7 @@ export function isOurs(url: string): boolean {
   return url.startsWith(PAGE);
 }
 
-/** Answers what the page asks for with files of the build. */
+/** Serves the page's requests from the build output. */
 export function servePage(session: Session): void {
   session.protocol.handle(SCHEME, async (request) => {
     const url = new URL(request.url);

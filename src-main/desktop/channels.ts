@@ -1,31 +1,35 @@
-/** Every channel between a window's preload script and the main process, and what travels on it. */
+/** The IPC channels between a window's preload script and the main process, with their arguments. */
 
 export const channels = {
-  /** Window asks: method, parameters as JSON text. Answers {@link Reply}. */
+  /** Request from the window: a method and its parameters as JSON text. Returns a {@link Reply}. */
   call: 'lab:call',
-  /** Window asks: subscription number, stream, parameters as JSON text. Answers {@link Reply}. */
+  /**
+   * Request from the window: a subscription number, a stream and its parameters as JSON text. Returns a
+   * {@link Reply}.
+   */
   subscribe: 'lab:subscribe',
-  /** Window tells: subscription number. */
+  /** From the window: the number of the subscription to end. */
   unsubscribe: 'lab:unsubscribe',
-  /** Window is told: {@link SnapshotMessage}. */
+  /** To the window: a {@link SnapshotMessage}. */
   snapshot: 'lab:snapshot',
-  /** Window tells: number of the subscription whose snapshot it has taken. */
+  /** From the window: the number of the subscription whose snapshot it has processed. */
   acknowledge: 'lab:acknowledge',
-  /** Window is told: subscription number, reason. */
+  /** To the window: the number of a subscription that ended, and the reason. */
   end: 'lab:end',
-  /** Window asks: path of a file that a person dropped or chose. Answers {@link Reply}. */
+  /** Request from the window: the path of a file that the user dropped or chose. Returns a {@link Reply}. */
   openFile: 'lab:open-file',
-  /** Window asks: a report as JSON text. Answers {@link Reply}. */
+  /** Request from the window: a report as JSON text. Returns a {@link Reply}. */
   saveReport: 'lab:save-report',
-  /** Window tells that it listens for links. */
+  /** From the window: it is ready to receive links. */
   listening: 'lab:listening',
-  /** Window is told: a `quorum-lab:` link. */
+  /** To the window: a `quorum-lab:` link. */
   link: 'lab:link',
 } as const;
 
 /**
- * Errors travel as data: Electron would wrap a rejection into words of its own. Values travel as JSON text: an object
- * would be copied property by property from the preload script's world into the page's, which is much dearer than reading its text.
+ * The response to an IPC request. Errors are sent as data, because Electron would wrap a rejection in its own
+ * message. Values are sent as JSON text, because copying an object property by property from the preload
+ * script's world to the page's is much slower than parsing it.
  */
 export type Reply =
   | { readonly ok: true; readonly json: string }

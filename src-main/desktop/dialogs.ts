@@ -1,10 +1,10 @@
-/** The system's own dialogs. */
+/** Native file and error dialogs. */
 import path from 'node:path';
 import { dialog, type BrowserWindow, type FileFilter } from 'electron';
 import { reasonOf } from '../runtime/reason.ts';
 import type { LastFolders } from './last-folders.ts';
 
-/** Paths of what the person chose: a trace, or several logs of servers; none where they cancelled. */
+/** Asks for a trace or several server logs. Returns their paths, or an empty list if the user cancelled. */
 export async function chooseTraces(window: BrowserWindow, folders: LastFolders): Promise<readonly string[]> {
   const folder = folders.last('open');
   const { filePaths } = await dialog.showOpenDialog(window, {
@@ -25,7 +25,7 @@ export async function chooseTraces(window: BrowserWindow, folders: LastFolders):
   return filePaths;
 }
 
-/** Where the person wants an exported file; undefined when nowhere. */
+/** Asks where to save an export. Returns undefined if the user cancelled. */
 export function choosePlace(
   window: BrowserWindow,
   folders: LastFolders,
@@ -34,7 +34,7 @@ export function choosePlace(
   return save(window, folders, 'Export trace', name);
 }
 
-/** Where the person wants a report; undefined when they want it nowhere. */
+/** Asks where to save a report. Returns undefined if the user cancelled. */
 export function chooseReportFile(
   window: BrowserWindow,
   folders: LastFolders,
@@ -46,7 +46,7 @@ export function chooseReportFile(
   ]);
 }
 
-/** The system asks before it overwrites a file. */
+/** Shows a save dialog, which asks for confirmation before overwriting a file. */
 async function save(
   window: BrowserWindow,
   folders: LastFolders,
@@ -65,7 +65,7 @@ async function save(
   return filePath;
 }
 
-/** Says why a file that the system asked us to open could not be. */
+/** Shows an error dialog for a file that could not be opened. */
 export async function tellRefusal(window: BrowserWindow, error: unknown): Promise<void> {
   await dialog.showMessageBox(window, {
     type: 'error',

@@ -1,15 +1,16 @@
 /**
- * The fuses of the Electron binary: switches burnt into it when it is packaged, out of reach of arguments and
- * environment. As hard as they go, with one exception that is said why.
+ * The Electron fuses: switches that are set in the binary at packaging time and cannot be changed by
+ * arguments or the environment. They are as restrictive as possible, except where a comment explains why not.
  */
 import { FuseV1Options, FuseVersion, type FuseV1Config } from '@electron/fuses';
 
 export const fuses: FuseV1Config = {
   version: FuseVersion.V1,
-  // On: nodes, load, recorder and reader are forks of this same binary, run as Node (`child_process.fork` sets
-  // ELECTRON_RUN_AS_NODE). Without it there would be a second implementation of children for the desktop.
+  // Enabled, because the node, client, recorder and reader processes are forks of this binary running as
+  // Node.js (`child_process.fork` sets ELECTRON_RUN_AS_NODE). Otherwise the desktop app would need its own
+  // way to start them.
   [FuseV1Options.RunAsNode]: true,
-  // Off: the lab keeps no cookies, and a keyring would ask for its password at the start.
+  // Disabled, because the lab stores no cookies and the keyring would prompt for a password at startup.
   [FuseV1Options.EnableCookieEncryption]: false,
   [FuseV1Options.EnableNodeOptionsEnvironmentVariable]: false,
   [FuseV1Options.EnableNodeCliInspectArguments]: false,

@@ -1,6 +1,6 @@
 /**
- * The IPC carrier of the API. Whatever reaches the lab is from our own page's main frame and small enough; the lab
- * then checks its form.
+ * Serves the API over Electron IPC. Only size-limited messages from the main frame of the lab's own page are
+ * accepted, and the lab then validates them.
  */
 import type { IpcMainEvent, IpcMainInvokeEvent, WebContents } from 'electron';
 import { CALL_BYTES_MAX, REPORT_BYTES_MAX } from '../api/limits.ts';
@@ -8,12 +8,15 @@ import { reasonOf } from '../runtime/reason.ts';
 import { channels, type Reply, type SnapshotMessage } from './channels.ts';
 import { isOurs } from './app-scheme.ts';
 
-/** One window looks at a run or two at a time; more than this is a page gone wrong. */
+/** A window shows one or two runs at a time, so more subscriptions than this indicate a bug in the page. */
 const SUBSCRIPTIONS_MAX = 64;
 
-/** What the carrier needs of the lab and of the desktop around it. The lab checks every call against its schema. */
+/**
+ * The services of the lab and the desktop that the IPC layer exposes. The lab validates every call against
+ * its schema.
+ */
 export interface Served {
-  /** Answers with JSON text. */
+  /** Calls an API method and returns the result as JSON text. */
   call(method: unknown, params: unknown): Promise<string>;
   subscribe(
     stream: unknown,
@@ -21,21 +24,23 @@ export interface Served {
     push: (snapshot: unknown) => Promise<void>,
     onEnd: (reason: string) => void,
   ): () => void;
-  /** Opens the trace at this path and answers with its run. `more`: files that were dropped with it. */
+  /**
+   * Opens the trace at this path and returns its run id. `more` lists other files that were dropped with it.
+   */
   openFile(file: string, ...more: string[]): Promise<string>;
-  /** Keeps a report where the person says; checks its form. */
+  /** Validates a report and saves it where the user chooses. */
   saveReport(report: unknown): Promise<{ saved: boolean }>;
-  /** The page listens for links from now on, until it is loaded anew. */
+  /** Called when the page starts listening for links. `sendLink` works until the page reloads. */
   listening(sendLink: (link: string) => void): void;
 }
 
 interface Subscription {
   stop(): void;
-  /** The window has taken the snapshot that is under way. */
+  /** Called when the window acknowledges the snapshot in flight. */
   taken(): void;
 }
 
-/** Serves `served` to the page in `contents` until that is destroyed. */
+/** Serves the API to the page in `contents` until it is destroyed. */
 export function carryApi(contents: WebContents, served: Served): void {
   const subscriptions = new Map<number, Subscription>();
 
@@ -44,7 +49,7 @@ export function carryApi(contents: WebContents, served: Served): void {
     return event.sender === contents && frame !== null && frame === contents.mainFrame && isOurs(frame.url);
   };
 
-  /** @param handler answers with JSON text */
+  /** @param handler Returns the result as JSON text. */
   function answer(channel: string, handler: (...parameters: unknown[]) => string | Promise<string>): void {
     contents.ipc.handle(channel, async (event, ...parameters: unknown[]): Promise<Reply> => {
       if (!isOurPage(event)) return { ok: false, error: 'This page may not speak to the lab.' };
@@ -88,7 +93,7 @@ export function carryApi(contents: WebContents, served: Served): void {
       if (subscriptions.delete(number) && !contents.isDestroyed())
         contents.send(channels.end, number, reason);
     };
-    // Known before the lab is asked, because the lab may push or end at once.
+    // Register the subscription first, because the lab may push a snapshot or end it synchronously.
     subscriptions.set(number, { stop: () => undefined, taken: () => taken?.() });
     try {
       const stop = served.subscribe(stream, decoded, push, onEnd);
@@ -123,7 +128,7 @@ export function carryApi(contents: WebContents, served: Served): void {
     }),
   );
 
-  // A reload or a crash leaves nobody who would acknowledge.
+  // After a reload or crash, the page will never acknowledge its snapshots.
   contents.on('did-start-navigation', (details) => {
     if (details.isMainFrame && !details.isSameDocument) stopAll();
   });

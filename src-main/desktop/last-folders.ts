@@ -1,4 +1,7 @@
-/** The folders that were last chosen in the system's dialogs, kept between starts: since Electron 43 each dialog begins at the downloads. */
+/**
+ * Remembers the folders last used in file dialogs across restarts. Since Electron 43, every dialog would
+ * otherwise start in Downloads.
+ */
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
@@ -14,19 +17,22 @@ export class LastFolders {
     this.#file = file;
   }
 
-  /** Undefined on the first day, and where the folder has gone since. */
+  /** Returns the last folder, or undefined if there is none or it no longer exists. */
   last(use: Use): string | undefined {
     const folder = this.#read()[use];
     return folder !== undefined && existsSync(folder) ? folder : undefined;
   }
 
-  /** @param chosen a file that the person named. Whether it can be remembered matters less than what it was chosen for. */
+  /**
+   * Remembers the folder of a file that the user chose. Errors are ignored, so that they do not interrupt
+   * opening or saving.
+   */
   remember(use: Use, chosen: string): void {
     const folders = { ...this.#read(), [use]: path.dirname(chosen) };
     try {
       writeWhole(this.#file, JSON.stringify(folders));
     } catch {
-      // The disk may be full, which is when people save elsewhere.
+      // The disk may be full, which is exactly when users save somewhere else.
     }
   }
 

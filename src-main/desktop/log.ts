@@ -1,4 +1,6 @@
-/** The desktop's own log: JSON lines in the data root's logs folder, one file a day, a fortnight of them. */
+/**
+ * The desktop app's log: JSON lines in the data folder, with one file per day. The last 14 files are kept.
+ */
 import { readdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import pino, { type Logger } from 'pino';
@@ -15,7 +17,7 @@ export function openLog(folder: string, now = new Date()): Logger {
     rmSync(path.join(folder, name), { force: true });
   return pino(
     { base: { pid: process.pid }, timestamp: pino.stdTimeFunctions.isoTime },
-    // Written at once: the last line before a crash is the one that matters.
+    // Write synchronously, because the last line before a crash matters most.
     pino.destination({ dest: path.join(folder, today), sync: true }),
   );
 }

@@ -1,7 +1,8 @@
 /**
- * The desktop app. One instance a data root: a second start hands its traces and links to the first and leaves.
+ * The entry point of the desktop app. Only one instance runs per data folder: a second one passes its traces
+ * and links to the first and exits.
  *
- * Nothing here waits for Electron at the top level: it is ready only after this module has run.
+ * Do not await Electron at the top level, because it becomes ready only after this module has run.
  */
 import { existsSync } from 'node:fs';
 import path from 'node:path';
@@ -22,7 +23,7 @@ import { saveReport } from './report.ts';
 import { lockDown, refusePermissions } from './security.ts';
 import { openWindow, showWindow } from './window.ts';
 
-/** Clusters get this long to stop and their traces to close; then the app leaves all the same. */
+/** The time allowed for stopping clusters and closing traces. After that, the app exits anyway. */
 const CLOSE_MS_MAX = 15_000;
 
 const requests = new OpenRequests();
@@ -37,13 +38,14 @@ function main(): void {
     app.exit(1);
     return;
   }
-  // Chromium's own files lie beside ours, and the lock of the one instance with them.
+  // Keep Chromium's files, including the single-instance lock, in the data folder.
   app.setPath('userData', path.join(dataRoot.folder, 'desktop'));
   if (!app.requestSingleInstanceLock()) {
     app.exit(0);
     return;
   }
-  // Where there is no graphics card Chromium's GPU process ends at once, and now and then nobody starts the next: the page would never load.
+  // Without a graphics card, Chromium's GPU process exits immediately and is sometimes not restarted, so the
+  // page would never load.
   if (process.platform === 'linux' && !existsSync('/dev/dri')) app.disableHardwareAcceleration();
   declareScheme();
   lockDown();
@@ -107,7 +109,7 @@ function openLabWindow(lab: Lab, dataRoot: DataRoot, folders: LastFolders): Brow
     subscribe: (stream, params, push, onEnd) => lab.subscribe(stream, params, push, onEnd),
     openFile: (file, ...more) => lab.openFile(file, ...more),
     saveReport: (report) => saveReport(opened, folders, report),
-    // The page is there to be shown a place.
+    // The page is ready to open links.
     listening: (sendLink) => requests.takenBy((request) => void open(opened, lab, request, sendLink)),
   });
   return opened;
@@ -135,7 +137,7 @@ async function openChosen(shownIn: BrowserWindow, folders: LastFolders): Promise
   if (file !== undefined) requests.add({ kind: 'trace', file, more });
 }
 
-/** Clusters stop and traces close before the app leaves. */
+/** Stops clusters and closes traces before the app exits. */
 function closeBeforeLeaving(lab: Lab, onError: (error: unknown) => void): void {
   let closing = false;
   app.on('will-quit', (event) => {
@@ -144,7 +146,7 @@ function closeBeforeLeaving(lab: Lab, onError: (error: unknown) => void): void {
     closing = true;
     const deadline = new Promise((resolve) => setTimeout(resolve, CLOSE_MS_MAX));
     void Promise.race([lab.close().catch(onError), deadline]).finally(() => {
-      // Its socket would stay in the folder for temporary files.
+      // Release the lock explicitly, or its socket would remain in the temporary folder.
       app.releaseSingleInstanceLock();
       app.exit(0);
     });

@@ -1,4 +1,4 @@
-/** The application menu. Keys that the page itself knows stay with the page. */
+/** The application menu. It leaves the page's own keyboard shortcuts to the page. */
 import { Menu, type MenuItemConstructorOptions } from 'electron';
 
 export interface MenuActions {

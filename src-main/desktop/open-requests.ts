@@ -1,13 +1,19 @@
-/** What the system asks the app to open: traces and links, in arguments or events, before or after the window is there. */
+/**
+ * Requests from the operating system to open traces and links. They arrive as arguments or events, before or
+ * after the window exists.
+ */
 import path from 'node:path';
 import { parseLink } from '../api/links.ts';
 
 export type OpenRequest =
-  /** `more`: chosen together with it, as the logs of a cluster's servers are. */
+  /** `more` lists files that were chosen together with `file`, such as the logs of other servers. */
   | { readonly kind: 'trace'; readonly file: string; readonly more?: readonly string[] }
   | { readonly kind: 'link'; readonly link: string };
 
-/** The requests among the arguments of a start in folder `cwd`; switches and the app's own path are none. */
+/**
+ * Extracts traces and links from command-line arguments, resolving paths against `cwd`. Switches and the
+ * app's own path are ignored.
+ */
 export function requestsIn(argv: readonly string[], cwd: string): OpenRequest[] {
   const requests: OpenRequest[] = [];
   for (const argument of argv) {
@@ -19,7 +25,7 @@ export function requestsIn(argv: readonly string[], cwd: string): OpenRequest[] 
   return requests;
 }
 
-/** Keeps requests until somebody takes them: the system may be earlier than the window. */
+/** Queues open requests until a handler is set, because they may arrive before the window is ready. */
 export class OpenRequests {
   readonly #waiting: OpenRequest[] = [];
   #take: ((request: OpenRequest) => void) | undefined;
@@ -31,7 +37,7 @@ export class OpenRequests {
     }
   }
 
-  /** Hands over what waits, and from now on everything at once. */
+  /** Sets the handler. It receives the queued requests now, and later ones immediately. */
   takenBy(take: (request: OpenRequest) => void): void {
     this.#take = take;
     for (const request of this.#waiting.splice(0)) take(request);

@@ -1,6 +1,6 @@
 import { BrowserWindow } from 'electron';
 
-/** Opens a page that is read and nothing else: it runs no script and has no way to the lab. It closes with its parent. */
+/** Opens a read-only page that runs no scripts and has no access to the lab. It closes with its parent. */
 export function openPlainPage(url: string, parent: BrowserWindow | null): void {
   const window = new BrowserWindow({
     ...(parent === null ? {} : { parent }),

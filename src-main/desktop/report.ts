@@ -1,4 +1,7 @@
-/** Reports that the window made: the person names the file, the page never sees its path; a PDF is printed here from the same HTML. */
+/**
+ * Saves reports that the window generated. The user chooses the file, and the page never sees its path. PDFs
+ * are printed here from the same HTML.
+ */
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { BrowserWindow, session, type Session } from 'electron';
@@ -6,16 +9,19 @@ import { parseReport } from '../api/schemas.ts';
 import { chooseReportFile } from './dialogs.ts';
 import type { LastFolders } from './last-folders.ts';
 
-/** A session of its own, not kept on disk, in which there is this one page and nothing else. */
+/** A separate in-memory session that serves only the report page. */
 const PARTITION = 'report';
 const PAGE = 'app://report/';
 const PRINT_MS_MAX = 60_000;
-/** Whatever the page says: no script, nothing from elsewhere. */
+/** Blocks scripts and external resources, regardless of the report's contents. */
 const POLICY =
   "default-src 'none'; img-src data:; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'";
 const MARGIN_INCHES = 0.55;
 
-/** Asks for a file and writes the report there. `saved` is false where the person cancelled. Throws a sentence for the window. */
+/**
+ * Asks for a file and writes the report to it. `saved` is false if the user cancelled. Throws an error with a
+ * message for the user.
+ */
 export async function saveReport(
   window: BrowserWindow,
   folders: LastFolders,
@@ -36,7 +42,7 @@ export async function saveReport(
   return { saved: true };
 }
 
-/** The HTML as a PDF, printed by a hidden window without scripts. */
+/** Prints the HTML to a PDF in a hidden window with scripts disabled. */
 async function printed(html: string): Promise<Uint8Array> {
   const pages = session.fromPartition(PARTITION);
   serveOnly(pages, html);

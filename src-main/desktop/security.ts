@@ -1,15 +1,19 @@
-/** What no page may do, whatever it holds: leave, open windows, embed others, ask for devices. */
+/**
+ * Security restrictions for all pages: no navigating away, opening windows, embedding other pages or
+ * accessing devices.
+ */
 import { app, BrowserWindow, shell, type Session } from 'electron';
 import { CHROMIUM_LICENCES } from '../lab/electron-licences.ts';
 import { openPlainPage } from './plain-page.ts';
 import { isOurs, PAGE } from './app-scheme.ts';
 
-/** The one permission a window needs: copying an id or a figure. */
+/** The only permission that the window needs: writing to the clipboard. */
 const GRANTED = new Set(['clipboard-sanitized-write']);
 
-/** Holds for every page of this process, present and future. Call before any is made. */
+/** Applies the restrictions to every page of this process. Call this before any page is created. */
 export function lockDown(): void {
-  // `enableSandbox` would overrule a person's --no-sandbox, and as root Chromium's processes then crash in a loop.
+  // `enableSandbox` would override the user's --no-sandbox, and as root Chromium's processes would then crash
+  // in a loop.
   if (!app.commandLine.hasSwitch('no-sandbox')) app.enableSandbox();
   app.on('web-contents-created', (_event, contents) => {
     contents.on('will-navigate', (event) => {
@@ -21,7 +25,7 @@ export function lockDown(): void {
     contents.on('will-redirect', (event) => event.preventDefault());
     contents.on('will-attach-webview', (event) => event.preventDefault());
     contents.setWindowOpenHandler(({ url }) => {
-      // A reference in the help pages opens where the person browses, never in here.
+      // Links in the help pages open in the user's browser, never in the app.
       if (url.startsWith('https://')) void shell.openExternal(url);
       if (url === new URL(CHROMIUM_LICENCES, PAGE).href)
         openPlainPage(url, BrowserWindow.fromWebContents(contents));

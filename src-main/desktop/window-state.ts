@@ -1,4 +1,4 @@
-/** Where the window was, kept between starts in a file of the data root. */
+/** Saves the window's position and size across restarts, in a file in the data folder. */
 import { readFileSync } from 'node:fs';
 import { z } from 'zod';
 import { writeWhole } from '../runtime/whole-file.ts';
@@ -13,14 +13,17 @@ const shape = z.object({
     height: z.int().min(400).max(16_384),
   }),
   maximized: z.boolean(),
-  /** Colour of the page's lowest surface, so that a window opening or resizing does not flash. */
+  /** The page's background colour, so that the window does not flash when it opens or is resized. */
   background: z.string().regex(/^#[0-9a-f]{6}$/),
 });
 
 export type WindowState = z.infer<typeof shape>;
 export type Rectangle = WindowState['bounds'];
 
-/** Undefined where there is none, or none that this version can read: then the window opens as on the first day. */
+/**
+ * Returns the saved state, or undefined if it is missing or unreadable. The window then opens with its
+ * defaults.
+ */
 export function readWindowState(file: string): WindowState | undefined {
   try {
     return shape.parse(JSON.parse(readFileSync(file, 'utf8')));
@@ -34,7 +37,10 @@ export function writeWindowState(file: string, state: Omit<WindowState, 'format'
   writeWhole(file, JSON.stringify(whole));
 }
 
-/** Whether a person could still get hold of a window there: a display may have gone since. */
+/**
+ * True if the user could still grab a window at these bounds. A display may have been disconnected since they
+ * were saved.
+ */
 export function isReachable(bounds: Rectangle, displays: readonly Rectangle[]): boolean {
   const GRIP_PX = 80;
   return displays.some(
@@ -46,7 +52,9 @@ export function isReachable(bounds: Rectangle, displays: readonly Rectangle[]): 
   );
 }
 
-/** `rgb(15, 19, 24)`, as a page computes its colours, to `#0f1318`; undefined for anything else. */
+/**
+ * Converts a computed colour such as `rgb(15, 19, 24)` to `#0f1318`. Returns undefined for any other value.
+ */
 export function hexColour(computed: unknown): string | undefined {
   if (typeof computed !== 'string') return undefined;
   const match = /^rgb\((\d{1,3}), (\d{1,3}), (\d{1,3})\)$/.exec(computed);

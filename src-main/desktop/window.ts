@@ -1,4 +1,4 @@
-/** The desktop window. */
+/** Creates the desktop window. */
 import path from 'node:path';
 import { BrowserWindow, nativeTheme, screen } from 'electron';
 import { PAGE } from './app-scheme.ts';
@@ -6,12 +6,12 @@ import { hexColour, isReachable, readWindowState, writeWindowState } from './win
 
 const FIRST_SIZE = { width: 1280, height: 800 };
 const SMALLEST = { minWidth: 960, minHeight: 600 };
-/** After the page has loaded, a window is shown at the latest so much later. */
+/** The longest delay between the page loading and the window being shown. */
 const SHOWN_MS_MAX = 1_000;
-/** The lowest surface of each theme: a first start follows the system's. */
+/** The background colour of each theme. The first start uses the system's theme. */
 const FIRST_BACKGROUNDS = { dark: '#0f1318', light: '#f3f5f8' } as const;
 
-/** Opens the window; it shows once the page has something to show. Its place is remembered in `stateFile`. */
+/** Opens the window and shows it once the page is ready. Its position and size are saved in `stateFile`. */
 export function openWindow(stateFile: string): BrowserWindow {
   const state = readWindowState(stateFile);
   const displays = screen.getAllDisplays().map((display) => display.workArea);
@@ -25,7 +25,7 @@ export function openWindow(stateFile: string): BrowserWindow {
     show: false,
     autoHideMenuBar: true,
     webPreferences: {
-      // Beside this file's folder in the build.
+      // In the build output, `preload` is next to this file's folder.
       preload: path.join(import.meta.dirname, '../preload/preload.cjs'),
       contextIsolation: true,
       sandbox: true,
@@ -49,7 +49,7 @@ export function openWindow(stateFile: string): BrowserWindow {
     void rememberBackground();
   };
   window.once('ready-to-show', showFirst);
-  // On Wayland a hidden window may never be told that it is ready.
+  // On Wayland, a hidden window may never receive `ready-to-show`.
   window.webContents.once('did-finish-load', () => setTimeout(showFirst, SHOWN_MS_MAX));
   async function rememberBackground(): Promise<void> {
     const computed: unknown = await window.webContents.executeJavaScript(
@@ -69,7 +69,7 @@ export function openWindow(stateFile: string): BrowserWindow {
   return window;
 }
 
-/** Brings the window before the person, wherever it hides. */
+/** Restores the window and brings it to the front. */
 export function showWindow(window: BrowserWindow): void {
   if (window.isMinimized()) window.restore();
   window.show();

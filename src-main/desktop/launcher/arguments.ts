@@ -1,13 +1,13 @@
-/** What may follow `npm start --`. */
+/** The arguments that may follow `npm start --`. */
 
 export interface StartArguments {
-  /** Serve to a browser without asking for Electron. */
+  /** Serve the window to a browser without trying Electron. */
   readonly browser: boolean;
-  /** Start Electron without Chromium's sandbox. Never added on its own. */
+  /** Start Electron without Chromium's sandbox. This is never enabled automatically. */
   readonly noSandbox: boolean;
-  /** Traces and `quorum-lab:` links, handed to the window. */
+  /** Traces and `quorum-lab:` links to open in the window. */
   readonly open: readonly string[];
-  /** Further switches, handed to Electron as they are. */
+  /** Other switches, which are passed to Electron unchanged. */
   readonly switches: readonly string[];
   readonly help: boolean;
 }

@@ -1,6 +1,6 @@
 /**
- * Builds `out/` when it is missing or older than the sources. Also `npm run build`, which builds in any case unless it is told `--if-stale`:
- * `node src-main/desktop/launcher/build.ts`.
+ * Builds `out/` if it is missing or out of date. This file is also the script behind `npm run build`, which
+ * always builds unless `--if-stale` is given.
  */
 import { createHash } from 'node:crypto';
 import { spawn } from 'node:child_process';
@@ -16,7 +16,7 @@ const INPUTS = [
   'package.json',
   'package-lock.json',
 ];
-/** Without these `out/` is not a build, whatever the stamp says. */
+/** The files that a valid build must contain, regardless of the stamp. */
 const PRODUCTS = ['out/main/main.js', 'out/preload/preload.cjs', 'out/renderer/index.html'];
 
 async function filesOf(root: string, name: string): Promise<string[]> {
@@ -33,7 +33,7 @@ async function filesOf(root: string, name: string): Promise<string[]> {
     .map((entry) => path.relative(root, path.join(entry.parentPath, entry.name)));
 }
 
-/** Names, sizes and times of everything that goes into a build. */
+/** Hashes the names, sizes and modification times of all build inputs. */
 async function fingerprint(root: string): Promise<string> {
   const files = (await Promise.all(INPUTS.map((name) => filesOf(root, name)))).flat().sort();
   const hash = createHash('sha256');
@@ -57,7 +57,7 @@ export async function isBuilt(root: string): Promise<boolean> {
   return products.every(Boolean);
 }
 
-/** Resolves when `out/` is as new as the sources. Rejects with what the bundler said. */
+/** Builds `out/` unless it is up to date. Rejects with the bundler's output if the build fails. */
 export async function ensureBuilt(root: string, say: (line: string) => void): Promise<void> {
   if (await isBuilt(root)) return;
   say('building the window (a few seconds, once)');
@@ -65,7 +65,7 @@ export async function ensureBuilt(root: string, say: (line: string) => void): Pr
   if (warnings) say(warnings);
 }
 
-/** Builds `out/`. Resolves to what the bundler warned of, rejects with what made it fail. */
+/** Builds `out/`. Resolves with the bundler's warnings, or rejects with its errors. */
 export async function build(root: string): Promise<string> {
   const of = await fingerprint(root);
   const warnings = await new Promise<string>((resolve, reject) => {

@@ -1,25 +1,28 @@
 /**
- * Whether Electron can open a window on this machine, asked before it is tried: what Chromium says when it cannot
- * is long, late and seldom names the remedy.
+ * Checks in advance whether Electron can open a window on this machine. Chromium's own errors are long, come
+ * late and rarely suggest a fix.
  */
 import { spawn } from 'node:child_process';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 
-/** Why not, and how to mend it; one clause each. */
+/** Why Electron cannot start and how to fix it, as one clause each. */
 export interface Obstacle {
   readonly reason: string;
   readonly remedy: string;
 }
 
-/** What the checks read of the machine; tests put their own in. */
+/** The machine facts that the checks use. Tests substitute their own. */
 export interface Machine {
   readonly platform: NodeJS.Platform;
   readonly environment: Readonly<Record<string, string | undefined>>;
   readonly isRoot: boolean;
   fileExists(file: string): boolean;
   readFile(file: string): string | undefined;
-  /** Exit code of a program, or undefined when it is not there or takes longer than 10 s; with what it printed. */
+  /**
+   * Runs a program and returns its exit code and output. Returns undefined if it is missing or takes longer
+   * than 10 s.
+   */
   run(
     program: string,
     args: readonly string[],
@@ -54,7 +57,7 @@ export const thisMachine: Machine = {
     }),
 };
 
-/** The X or Wayland display that a window would open on. */
+/** Checks that an X or Wayland display is available. */
 export function displayObstacle(machine: Machine): Obstacle | undefined {
   if (machine.platform !== 'linux') return undefined;
   const { DISPLAY: x, WAYLAND_DISPLAY: wayland, XDG_RUNTIME_DIR: runtime } = machine.environment;
@@ -90,7 +93,10 @@ function setuidRoot(file: string): boolean {
   }
 }
 
-/** Chromium's sandbox needs a user that is not root, and user namespaces or a setuid helper. */
+/**
+ * Checks that Chromium's sandbox can start. It needs a non-root user, and either user namespaces or a setuid
+ * helper.
+ */
 export async function sandboxObstacle(
   machine: Machine,
   executable: string | undefined,
@@ -116,9 +122,9 @@ export async function sandboxObstacle(
   };
 }
 
-/** Each of them is enough. */
+/** The kernel settings that disable user namespaces. Any one of them is enough. */
 const FORBIDS_NAMESPACES = [
-  // Ubuntu from 23.10 on.
+  // Ubuntu 23.10 and later.
   {
     file: 'kernel/apparmor_restrict_unprivileged_userns',
     value: '1',
@@ -128,7 +134,7 @@ const FORBIDS_NAMESPACES = [
   { file: 'user/max_user_namespaces', value: '0', allowed: 'user.max_user_namespaces=10000' },
 ] as const;
 
-/** Debian's package of each library that a bare machine lacks most often. */
+/** The Debian package for each library that a minimal system most often lacks. */
 const packageOf: Readonly<Record<string, string>> = {
   'libgtk-3.so.0': 'libgtk-3-0',
   'libnss3.so': 'libnss3',
@@ -147,8 +153,8 @@ const packageOf: Readonly<Record<string, string>> = {
 };
 
 /**
- * Ubuntu 24.04 and Debian 13 renamed packages when times grew to 64 bits. Apt finds the others by their old names; this one it does not, as
- * a second package says that it stands in for it.
+ * Returns the packages to install. Ubuntu 24.04 and Debian 13 renamed packages for 64-bit `time_t`. Apt
+ * resolves most old names, but not `libasound2`, because a second package also provides it.
  */
 function packagesOf(libraries: readonly string[], machine: Machine): string[] {
   const packages = new Set(libraries.map((library) => packageOf[library] ?? library));
@@ -156,7 +162,9 @@ function packagesOf(libraries: readonly string[], machine: Machine): string[] {
   return [...packages].map((name) => (name === 'libasound2' && isRenamed ? 'libasound2t64' : name));
 }
 
-/** The binary runs at all: its shared libraries are there and it is made for this machine. */
+/**
+ * Checks that the binary runs: its shared libraries are installed and it matches this machine's architecture.
+ */
 export async function binaryObstacle(machine: Machine, executable: string): Promise<Obstacle | undefined> {
   const asNode = { ...machine.environment, ELECTRON_RUN_AS_NODE: '1' };
   const tried = await machine.run(executable, ['-p', 'process.versions.electron'], asNode);

@@ -1,4 +1,7 @@
-/** `npm run dev`: the window in a browser, where each change of `src-renderer` shows at once. The lab behind it is that of `lab serve`. */
+/**
+ * `npm run dev`: serves the window to a browser with hot reloading of `src-renderer`, backed by
+ * `quorum-lab serve`.
+ */
 import { spawn } from 'node:child_process';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
@@ -9,12 +12,13 @@ import { ensureBuilt } from './build.ts';
 
 const root = path.resolve(import.meta.dirname, '../../..');
 const PORT = 5173;
-/** Starts the lab. @returns the address that it prints */
+/** Starts the lab and returns the address that it prints. */
 async function startLab(): Promise<URL> {
   const command = [path.join(root, 'src-main/cli/main.ts'), 'serve'];
   const lab = spawn(process.execPath, command, { stdio: ['ignore', 'pipe', 'inherit', 'ipc'] });
   lab.once('exit', (code) => process.exit(code ?? 1));
-  // A terminal tells both of Ctrl+C; the lab stops its clusters and leaves, and this process with it.
+  // The terminal sends Ctrl+C to both processes. The lab stops its clusters and exits, and this process then
+  // exits too.
   process.on('SIGINT', () => undefined);
   process.on('SIGTERM', () => lab.kill());
   if (lab.stdout === null) throw new Error('The lab says nothing.');
@@ -26,7 +30,7 @@ async function startLab(): Promise<URL> {
 }
 
 async function main(): Promise<void> {
-  // The lab starts only where there is a window to serve.
+  // The lab refuses to start without a built window.
   await ensureBuilt(root, (line) => console.error(line));
   const lab = await startLab();
   const toLab = { target: lab.origin, changeOrigin: true, headers: { origin: lab.origin } };
@@ -38,7 +42,7 @@ async function main(): Promise<void> {
       port: PORT,
       proxy: {
         '/api': { ...toLab, ws: true },
-        // The one-time token, and files on their way; the page itself comes from its sources.
+        // Proxy the one-time token, uploads and downloads. The page itself is served from its sources.
         [String.raw`^/(\?token=|upload$|download/)`]: toLab,
       },
     },

@@ -1,6 +1,7 @@
 /**
- * Where the Electron binary is: `ELECTRON_EXEC_PATH`, else the one the `electron` package installed, else what its
- * `install-electron` fetches now. Electron 42 and newer fetch the binary on first use, not when npm installs them.
+ * Finds the Electron binary: from `ELECTRON_EXEC_PATH`, from the `electron` package, or by downloading it
+ * with `install-electron`. Electron 42 and newer download the binary on first use rather than during
+ * `npm install`.
  */
 import { spawn } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
@@ -11,13 +12,13 @@ import { makeScratch } from '../../runtime/scratch.ts';
 
 export type ElectronBinary =
   | { readonly found: true; readonly executable: string }
-  /** One clause that says why not, and one that says how to mend it. */
+  /** Why the binary is unavailable and how to fix it, as one clause each. */
   | { readonly found: false; readonly reason: string; readonly remedy: string };
 
 export interface DownloadLimits {
-  /** Given up when nothing has come after this long: then there is most likely no network. */
+  /** The timeout for the first byte. If it expires, there is probably no network. */
   readonly firstByteMsMax: number;
-  /** Given up when a download that had begun stands still for this long. */
+  /** The timeout for a download that has started but stalled. */
   readonly silenceMsMax: number;
 }
 
@@ -33,7 +34,7 @@ function electronPackage(root: string): string | undefined {
   }
 }
 
-/** The binary that is on this machine already; undefined when it would have to be fetched. */
+/** Finds a binary that is already on this machine. Returns undefined if it must be downloaded. */
 export function findElectron(root: string): ElectronBinary | undefined {
   const named = process.env['ELECTRON_EXEC_PATH'];
   if (named) {
@@ -76,8 +77,8 @@ async function bytesBelow(folder: string): Promise<number> {
 }
 
 /**
- * Fetches the binary with the electron package's own installer. Progress is what grows on the disk: the installer
- * says nothing for its first 30 s, so its temporary folder and the folder it unpacks to are watched.
+ * Downloads the binary with the `electron` package's installer. The installer prints nothing for the first 30
+ * s, so progress is measured from the size of its temporary and target folders.
  */
 export async function downloadElectron(
   root: string,
@@ -143,7 +144,7 @@ export async function downloadElectron(
   }
 }
 
-/** The one line of an error that says what happened. */
+/** Extracts the most informative line from the installer's error output. */
 function sentence(words: string): string {
   const lines = words.split('\n').map((line) => line.trim());
   const cause = lines.find((line) => /\b(E[A-Z]{4,}|ENOTFOUND|HTTPError|Response code)\b/.test(line));

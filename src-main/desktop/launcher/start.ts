@@ -1,8 +1,8 @@
 /**
- * `npm start`: opens the desktop window; where Electron cannot start, says why in one line and how to mend it, and
- * serves the same window to a browser.
+ * `npm start`: opens the desktop window. If Electron cannot start, it prints the reason and a fix, and serves
+ * the window to a browser instead.
  *
- * The question of Electron is decided while the window is built, so that neither waits for the other.
+ * The Electron checks run in parallel with the build.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import path from 'node:path';
@@ -15,12 +15,15 @@ import { downloadElectron, findElectron } from './electron-binary.ts';
 const root = path.resolve(import.meta.dirname, '../../..');
 const say = (line: string) => console.error(line);
 
-/** An Electron that ends in failure this soon has not shown a window that anybody used. */
+/** If Electron fails within this time, it is assumed never to have shown a usable window. */
 const EARLY_MS = 10_000;
 
 type Decision = { readonly executable: string } | Obstacle;
 
-/** From the cheapest check to the dearest; nothing is downloaded for a machine that could not use it. */
+/**
+ * Runs the checks from cheapest to most expensive, so that nothing is downloaded for a machine that cannot
+ * use it.
+ */
 async function decide(given: StartArguments): Promise<Decision> {
   const noDisplay = displayObstacle(thisMachine);
   if (noDisplay) return noDisplay;
@@ -35,10 +38,10 @@ async function decide(given: StartArguments): Promise<Decision> {
   return (await binaryObstacle(thisMachine, binary.executable)) ?? binary;
 }
 
-/** Somebody told this process to end: nothing is started in place of what ended then. */
+/** True once this process has been asked to stop. The browser fallback is then skipped. */
 let told = false;
 
-/** Signals meant for this process reach the child, and its end is ours. */
+/** Forwards signals to the child and resolves with its exit code. */
 function follow(child: ChildProcess): Promise<number> {
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
     process.on(signal, () => {
@@ -60,7 +63,7 @@ async function openDesktop(executable: string, given: StartArguments): Promise<n
 
 function serveToBrowser(given: StartArguments): Promise<number> {
   const command = [path.join(root, 'src-main/cli/main.ts'), 'serve', ...given.open];
-  // It ends when the channel closes, that is with this process, however it dies.
+  // The child exits when its IPC channel closes, which happens however this process ends.
   return follow(spawn(process.execPath, command, { stdio: ['inherit', 'inherit', 'inherit', 'ipc'] }));
 }
 
@@ -74,7 +77,7 @@ async function main(): Promise<number> {
     return 0;
   }
   const built = ensureBuilt(root, say);
-  // An unfinished decision must not leave a failed build unheard.
+  // Avoid an unhandled rejection while `decide` is running. The failure is reported by the `await` below.
   built.catch(() => undefined);
   const decision = given.browser ? undefined : await decide(given);
   await built;

@@ -1,4 +1,4 @@
-/** The desktop app as a folder: what is staged, inside an Electron for one system. */
+/** Packages the staged files with Electron as a desktop app folder for one platform. */
 import {
   chmodSync,
   cpSync,
@@ -17,24 +17,24 @@ import { fuses } from '../fuses.ts';
 import { reasonOf } from '../../runtime/reason.ts';
 import { GIVEN_ELECTRON_SYNTAX, type GivenElectron } from './given-electron.ts';
 
-/** How one system has it. */
+/** The platform-specific packaging settings. */
 export interface AppForm {
   readonly platform: 'linux' | 'win32' | 'darwin';
   readonly arch: 'x64' | 'arm64';
-  /** Path of the binary with the fuses, or of the bundle around it. */
+  /** The path of the binary whose fuses are set, or of the bundle that contains it. */
   readonly executable: string;
-  /** Where the system's Electron looks for the app. */
+  /** The folder in which Electron looks for the app on this platform. */
   readonly resources: string;
   readonly options: Partial<Options>;
-  /** Adds what only this system has. A signature comes later and covers it. */
+  /** Adds platform-specific files. This runs before signing, so the signature covers them. */
   readonly complete: (folder: string) => void;
 }
 
 const SQLITE = 'node_modules/better-sqlite3';
-/** Chromium's own words are never shown, so one translation of them is enough. */
+/** The only locale to keep, because Chromium's own UI text is never shown. */
 const LOCALE = 'en-US.pak';
 
-/** @returns the folder */
+/** Packages the app and returns its folder. */
 export async function packApp(
   root: string,
   staged: string,
@@ -55,14 +55,14 @@ export async function packApp(
     overwrite: true,
     prune: false,
     quiet: true,
-    // A native library is loaded by the system, which cannot look into an archive.
+    // The operating system cannot load a native library from inside an archive.
     asar: { unpack: '**/*.node' },
     ...form.options,
-    // The packager calls what follows only where there is such a file.
+    // The packager runs the hook below only if there is an extra resource.
     extraResource: path.join(root, 'LICENSE'),
     afterCopyExtraResources: [
       async ({ buildPath }) => {
-        // The packager's temporary folders are its owner's alone.
+        // The packager's temporary folders are accessible only to their owner.
         chmodSync(buildPath, 0o755);
         dropLocales(path.join(buildPath, 'locales'));
         keepLicences(buildPath, path.join(buildPath, form.resources));
@@ -94,7 +94,9 @@ function installedElectron(root: string): string {
   return (JSON.parse(readFileSync(file, 'utf8')) as { version: string }).version;
 }
 
-/** Copies better-sqlite3 into `staged`, without its sources and with only the binary for the given system. */
+/**
+ * Copies better-sqlite3 into `staged`, without its sources and with only the binary for the given platform.
+ */
 export function addSqlite(
   root: string,
   staged: string,
@@ -115,11 +117,14 @@ function dropLocales(folder: string): void {
   for (const name of readdirSync(folder)) if (name !== LOCALE) rmSync(path.join(folder, name));
 }
 
-/** Help shows them from here, on every system (`electron-licences.ts`). */
+/**
+ * Moves the Electron and Chromium licences to where Help reads them on every platform
+ * (`electron-licences.ts`).
+ */
 function keepLicences(folder: string, resources: string): void {
   renameSync(path.join(folder, 'LICENSE'), path.join(resources, 'LICENSE.electron.txt'));
   const chromium = path.join(folder, 'LICENSES.chromium.html');
-  // Nine megabytes of much the same text become one.
+  // The text is repetitive, so compression shrinks it from 9 MB to 1 MB.
   writeFileSync(
     path.join(resources, 'LICENSES.chromium.html.gz'),
     gzipSync(readFileSync(chromium), { level: 9 }),

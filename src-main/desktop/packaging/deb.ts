@@ -1,16 +1,24 @@
-/** A package for Debian and Ubuntu: the app, the command, a menu entry, and traces and links that open by themselves. */
+/**
+ * Builds the Debian and Ubuntu package, which includes the app, the command, a menu entry, and handlers for
+ * traces and links.
+ */
 import { cpSync, mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { Installer } from 'electron-installer-debian';
 
 const SIZES = [16, 32, 48, 128, 256, 512];
 const TRACE_TYPE = 'application/vnd.quorum-lab.trace';
-/** Electron is linked against this library, and the installer calls it a recommendation. */
+/** Electron links against this library, but the installer lists it only as recommended. */
 const SOUND = 'libasound2t64 | libasound2';
-/** The prebuilt binary of better-sqlite3 uses symbols of this version. */
+/** The prebuilt binary of better-sqlite3 needs this glibc version. */
 const GLIBC = 'libc6 (>= 2.34)';
 
-/** @param app the folder of the packaged app @param compression zstd is quick and not known to Debian 11 @returns the file */
+/**
+ * Builds the package and returns its path.
+ *
+ * @param app The folder of the packaged app.
+ * @param compression `zstd` is faster, but Debian 11 does not support it.
+ */
 export async function packDeb(
   root: string,
   app: string,
@@ -44,7 +52,8 @@ export async function packDeb(
   installer.traceType = path.join(packaging, 'mime.xml');
   await installer.generateDefaults();
   installer.generateOptions();
-  // For the desktop's trash, which the lab does not use, a bare Debian would be given half of KDE.
+  // Drop the dependency for the desktop trash. The lab does not use it, and on a minimal Debian it pulls in
+  // much of KDE.
   const needed = installer.options.depends.filter((one) => !one.includes('trash-cli'));
   installer.options.depends = [...needed, SOUND, GLIBC];
   await installer.createStagingDir();
@@ -57,7 +66,7 @@ export async function packDeb(
   return file;
 }
 
-/** The installer knows no type of file, but takes further steps. */
+/** Adds a step that installs the MIME type for traces, which the installer does not support itself. */
 class WithTraceType extends Installer {
   traceType = '';
 

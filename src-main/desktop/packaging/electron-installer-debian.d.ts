@@ -1,4 +1,4 @@
-/** The package brings no types; this much of it is used. */
+/** Declarations for the parts of this package that the lab uses. The package has no types of its own. */
 declare module 'electron-installer-debian' {
   export class Installer {
     constructor(given: object);

@@ -1,20 +1,21 @@
 /** `QUORUM_LAB_ELECTRON` names a local Electron archive, for machines that cannot download one. */
 
-/** Another Electron than the one that is downloaded by itself: for machines that cannot. */
+/** A local Electron archive to use instead of downloading one. */
 export interface GivenElectron {
   readonly version: string;
-  /** Holds `electron-v<version>-<platform>-<arch>.zip`. */
+  /** The folder that contains `electron-v<version>-<platform>-<arch>.zip`. */
   readonly zipFolder: string;
-  /** A build of better-sqlite3 that this one can load. */
+  /** A build of better-sqlite3 that this Electron version can load. */
   readonly sqliteBinding?: string;
 }
 
 export const GIVEN_ELECTRON_SYNTAX = 'QUORUM_LAB_ELECTRON=VERSION:FOLDER[:SQLITE]';
 
 /**
- * Parses the variable. On Windows the colon of a drive letter belongs to the path.
- * @returns undefined if the variable is unset or empty
- * @throws if the value is malformed
+ * Parses the variable. Returns undefined if it is unset or empty. On Windows, the colon after a drive letter
+ * is part of the path.
+ *
+ * @throws If the value is malformed.
  */
 export function parseGivenElectron(
   value: string | undefined,

@@ -1,4 +1,4 @@
-/** The desktop app for Linux: a folder that runs from anywhere. */
+/** Packages the desktop app for Linux as a portable folder. */
 import { chmodSync, copyFileSync } from 'node:fs';
 import path from 'node:path';
 import { packApp } from './app.ts';
@@ -6,7 +6,7 @@ import type { GivenElectron } from './given-electron.ts';
 
 const EXECUTABLE = 'quorum-lab-window';
 
-/** @returns the folder */
+/** Packages the app and returns its folder. */
 export function packLinuxApp(
   root: string,
   staged: string,

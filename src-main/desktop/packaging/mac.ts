@@ -1,4 +1,4 @@
-/** What people install on macOS: a bundle, in a disk image or an archive. */
+/** Packages the desktop app for macOS as a bundle in a disk image or a zip archive. */
 import { chmodSync, copyFileSync, cpSync, mkdirSync, rmSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
 import type { Options } from '@electron/packager';
@@ -10,7 +10,7 @@ const BUNDLE = 'Quorum Lab.app';
 const RESOURCES = `${BUNDLE}/Contents/Resources`;
 const TRACE_TYPE = 'com.quorum-lab.trace';
 
-/** The type of traces, and that this app opens them. */
+/** Declares the trace file type and registers this app to open it. */
 const documents = {
   UTExportedTypeDeclarations: [
     {
@@ -33,7 +33,11 @@ const documents = {
   ],
 };
 
-/** @param signing of `macSigning` @returns the folder that holds the bundle */
+/**
+ * Packages the app and returns the folder that contains the bundle.
+ *
+ * @param signing The result of `macSigning`.
+ */
 export async function packMacApp(
   root: string,
   staged: string,
@@ -65,13 +69,13 @@ export async function packMacApp(
     complete,
   } as const;
   const folder = await packApp(root, staged, destination, form, given);
-  // Apple's processors run nothing without a signature; this one names nobody.
+  // Apple silicon runs only signed code, so apply an ad hoc signature.
   if (signing.osxSign === undefined && process.platform === 'darwin')
     runTool('codesign', ['--sign', '-', '--force', '--deep', path.join(folder, BUNDLE)]);
   return folder;
 }
 
-/** A disk image from which the app is drawn onto the folder of applications. */
+/** Builds a disk image from which the user drags the app to the Applications folder. */
 export function packDmg(folder: string, version: string, destination: string): string {
   const file = path.join(destination, `quorum-lab-${version}-macos-${process.arch}.dmg`);
   const shown = path.join(destination, 'image');
@@ -94,7 +98,7 @@ export function packDmg(folder: string, version: string, destination: string): s
   return file;
 }
 
-/** `ditto` keeps the links and attributes that a signature covers. */
+/** Builds a zip archive with `ditto`, which preserves the links and attributes that the signature covers. */
 export function packMacZip(folder: string, version: string, destination: string): string {
   const file = path.join(destination, `quorum-lab-${version}-macos-${process.arch}.zip`);
   runTool('ditto', ['-c', '-k', '--sequesterRsrc', '--keepParent', path.join(folder, BUNDLE), file]);

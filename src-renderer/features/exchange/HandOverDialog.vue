@@ -13,7 +13,7 @@ import { copyLink } from '../places/copy-link.ts';
 import { usePlaceStore } from '../places/place-store.ts';
 import { useExchangeStore } from './exchange-store.ts';
 
-/** The ways in which a run reaches somebody else, and what each of them takes to be opened. */
+/** The Export dialog, which lists the ways to share a run and what the recipient needs for each. */
 const exchange = useExchangeStore();
 const connection = useConnectionStore();
 const place = usePlaceStore();
@@ -45,7 +45,7 @@ function act(): Promise<void> {
   return exchange.way === 'report' ? goToReport() : exchange.start();
 }
 
-/** To the moment that is shown, where the run is open here. */
+/** Copies a link to the run. If the run is open in this window, the link includes the current time. */
 async function handOverLink(): Promise<void> {
   const runId = exchange.target?.runId;
   if (runId === undefined) return;
@@ -54,7 +54,7 @@ async function handOverLink(): Promise<void> {
   await copyLink(link).then(() => (exchange.done = `Copied: ${link}`), exchange.fail);
 }
 
-/** A report is drawn by the window that has the run open. */
+/** Opens the run and then the report dialog, because a report is rendered from the open run. */
 async function goToReport(): Promise<void> {
   const runId = exchange.target?.runId;
   if (runId === undefined) return;

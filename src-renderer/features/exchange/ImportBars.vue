@@ -2,7 +2,7 @@
 import { transferWords } from '../../wording/exchange.ts';
 import { useExchangeStore } from './exchange-store.ts';
 
-/** Files that are being made traces, a line each. */
+/** Shows a progress bar for each file that is being imported. */
 const exchange = useExchangeStore();
 </script>
 

@@ -10,21 +10,21 @@ import { bytes, count, sentenceOf } from '../../wording/figures.ts';
 
 const SHOWN_AFTER_MS = 300;
 
-/** The run that is handed over. */
+/** The run to export. */
 export interface ExportTarget {
   readonly runId: RunId;
   readonly title: string;
   readonly protocol: string;
 }
 
-/** Handing a run over, and what is under way in or out. */
+/** The state of the Export dialog, and the imports and exports in progress. */
 export const useExchangeStore = defineStore('exchange', () => {
   const bridge = useBridge();
   const announcer = useAnnouncer();
   const target = shallowRef<ExportTarget | null>(null);
   const way = ref<Way>('qlab');
   const format = ref<TextFormat>('ndjson');
-  /** Those that can tell of the run's protocol. */
+  /** The formats that support the run's protocol. */
   const formats = computed(() =>
     FORMAT_WORDS.filter((it) => canTellOf(it.format, target.value?.protocol ?? 'raft')),
   );
@@ -32,13 +32,13 @@ export const useExchangeStore = defineStore('exchange', () => {
   const redact = ref(false);
   const busy = ref(false);
   const error = ref<string | null>(null);
-  /** What became of the last export, in one sentence. */
+  /** A one-sentence summary of the last export. */
   const done = ref<string | null>(null);
-  /** By this name the lab knows the file that came of it, and shows it in its folder. */
+  /** The handle that the lab uses to reveal the exported file in its folder. */
   const shownAs = ref<string | null>(null);
   const transfers = shallowRef<Transfer[]>([]);
   const known = new Set<number>();
-  /** Transfers that have lasted long enough to be worth a word. */
+  /** The transfers that have run long enough to show progress for. */
   const lasting = reactive(new Set<number>());
   bridge.subscribe('transfers', {}, (snapshot) => {
     transfers.value = snapshot.transfers;
@@ -61,7 +61,7 @@ export const useExchangeStore = defineStore('exchange', () => {
     if (!formats.value.some((it) => it.format === format.value)) format.value = 'ndjson';
   }
 
-  /** What became of the last export. */
+  /** Clears the result of the last export. */
   function forget(): void {
     error.value = null;
     done.value = null;
@@ -101,7 +101,7 @@ export const useExchangeStore = defineStore('exchange', () => {
     announcer.announce(error.value);
   }
 
-  /** What was exported last, in its folder. */
+  /** Reveals the last exported file in its folder. */
   async function show(): Promise<void> {
     if (shownAs.value === null) return;
     await bridge.call('showExport', { shownAs: shownAs.value }).catch(fail);
@@ -134,7 +134,7 @@ export const useExchangeStore = defineStore('exchange', () => {
   };
 });
 
-/** The browser takes it into its downloads. */
+/** Starts a browser download. */
 function fetchFile(address: string, name: string): void {
   const link = document.createElement('a');
   link.href = address;

@@ -1,6 +1,7 @@
 /**
- * What orders the clocks of servers that do not log their votes, as those with hashicorp/raft: terms go on one by one, and a candidate gives up
- * before it takes entries from the one who won. Pure.
+ * Derives clock constraints for servers that do not log their votes, such as those built on hashicorp/raft.
+ * It relies on two facts: terms increase one at a time, and a candidate steps down before it accepts entries
+ * from the winner.
  */
 import type { NodeId, Term } from '../../../consensus/replica.ts';
 import type { Order } from './clock-bounds.ts';
@@ -11,26 +12,31 @@ import type { Members } from './members.ts';
 interface Moment {
   readonly server: number;
   readonly atUs: number;
-  /** It was less than this later: some loggers leave out what is below a second. */
+  /** The resolution of the timestamp. Some loggers truncate to whole seconds. */
   readonly withinUs: number;
 }
 
-/** A candidate that became a follower again. */
+/** A candidate that stepped down to follower. */
 interface GivenUp extends Moment {
   readonly node: NodeId;
   readonly stoodFor: Term;
-  /** For which it stood next; Infinity where it never did. */
+  /** The term of its next candidacy, or Infinity if there was none. */
   readonly nextTerm: Term;
 }
 
-/** A leader, when it stood, and when others first took entries from it. */
+/**
+ * A won election, with the time of the candidacy and the time at which each follower first accepted entries.
+ */
 interface Won extends Moment {
   readonly term: Term;
   readonly stoodUs: number;
   readonly followers: ReadonlyMap<NodeId, Moment>;
 }
 
-/** Holds only where every member is among the tellers: any other might have begun a term. */
+/**
+ * Returns the constraints. They are valid only if every member's log is available, because a missing member
+ * could have started any term.
+ */
 export function silentOrders(tellers: readonly Teller[], members: Members): Order[] {
   const begun = beginnersOf(tellers);
   const won = tellers
@@ -42,7 +48,7 @@ export function silentOrders(tellers: readonly Teller[], members: Members): Orde
 
 type Beginners = ReadonlyMap<Term, readonly Moment[]>;
 
-/** Who stood for election in which term, each once. */
+/** Returns each server's first candidacy in each term. */
 function beginnersOf(tellers: readonly Teller[]): Beginners {
   const begun = new Map<Term, Moment[]>();
   for (const [server, { told }] of tellers.entries())
@@ -55,7 +61,7 @@ function beginnersOf(tellers: readonly Teller[]): Beginners {
   return begun;
 }
 
-/** Nobody stands for election in a term before somebody has begun the one before. */
+/** No server can start an election in a term before some server has started the previous term. */
 function ordersOfTerms(begun: Beginners): Order[] {
   return [...begun].flatMap(([term, moments]) => {
     const [first, ...rivals] = begun.get(term - 1) ?? [];
@@ -64,7 +70,10 @@ function ordersOfTerms(begun: Beginners): Order[] {
   });
 }
 
-/** It gave up because of whoever won its term, or alone began the next; and before it took entries from the winner. */
+/**
+ * A loser stepped down after the winner won its term or, as sole candidate, started the next one. It did so
+ * before it accepted entries from the winner.
+ */
 function ordersOfGivenUp(loser: GivenUp, won: readonly Won[], begun: Beginners): Order[] {
   const winner = won.find(({ term }) => term >= loser.stoodFor && term < loser.nextTerm);
   if (winner === undefined || winner.server === loser.server) return [];
@@ -108,7 +117,7 @@ function givenUpBy({ node, told }: Teller, server: number): GivenUp[] {
   });
 }
 
-/** Changes of role behind the one in question. */
+/** The number of later role changes to search. */
 const LOOKED_AHEAD = 10;
 
 function orderOf(cause: Moment, effect: Moment): Order {

@@ -1,4 +1,4 @@
-/** Values as Go programs write them into their logs. Pure. */
+/** Parses values as Go programs write them in logs. */
 import type { Fields } from './log-line.ts';
 
 const UNITS_MS: Readonly<Record<string, number>> = {
@@ -12,7 +12,7 @@ const UNITS_MS: Readonly<Record<string, number>> = {
   ns: 1e-6,
 };
 
-/** `1m2.5s` in milliseconds; undefined for what is no duration. */
+/** Converts a Go duration such as `1m2.5s` to milliseconds. Returns undefined if it is invalid. */
 export function durationMs(text: string): number | undefined {
   if (!/^(?:\d+(?:\.\d+)?(?:h|ms|m|s|us|µs|μs|ns))+$/.test(text)) return undefined;
   let ms = 0;
@@ -21,35 +21,35 @@ export function durationMs(text: string): number | undefined {
   return ms;
 }
 
-/** The field as text; empty where it is absent or no text. */
+/** Returns a field as a string, or an empty string if it is absent or is neither a string nor a number. */
 export function textIn(fields: Fields, name: string): string {
   const value = fields[name];
   return typeof value === 'string' ? value : typeof value === 'number' ? String(value) : '';
 }
 
-/** A whole number, also one written as text; undefined where it is none. */
+/** Returns a field as a non-negative integer, or undefined if it is not one. The field may be a string. */
 export function countIn(fields: Fields, name: string): number | undefined {
   const text = textIn(fields, name);
   return text === '' ? undefined : countOf(text);
 }
 
-/** undefined for what no index or term can be. */
+/** Parses an index or term. Returns undefined if the text is not a valid one. */
 export function countOf(text: string | undefined): number | undefined {
   const count = text !== undefined && /^\d{1,16}$/.test(text) ? Number(text) : NaN;
   return Number.isSafeInteger(count) ? count : undefined;
 }
 
-/** An id of etcd, which writes them with and without the zeros that they begin with. */
+/** Normalises an etcd member id, which etcd logs both with and without leading zeros. */
 export function idOf(hex: string | undefined): string {
   return (hex ?? '').replace(/^0+(?=.)/, '');
 }
 
-/** Go says `terminated` where others say SIGTERM. */
+/** Converts Go's signal description, such as `terminated`, to a signal name. */
 export function signalOf(text: string): string {
   return /interrupt/i.test(text) ? 'SIGINT' : 'SIGTERM';
 }
 
-/** How a member is referred to by its name, which may look like an id. */
+/** Returns the reference for a member name. The prefix distinguishes it from an id. */
 export function nameRef(name: string): string {
   return `name ${name}`;
 }

@@ -1,4 +1,6 @@
-/** Requests for votes and their answers: what a candidate and a voter logged of one message, as that message. */
+/**
+ * Reconstructs vote requests and replies as messages from the lines that the candidate and the voter logged.
+ */
 import type { NodeId, Term } from '../../../consensus/replica.ts';
 import type { EventId, Via } from '../../model/events.ts';
 import { answerOf, type Cause } from './causes.ts';
@@ -10,20 +12,21 @@ type Ask = Extract<Fact, { kind: 'ask' }>;
 type Cast = Pick<Extract<Fact, { kind: 'cast' }>, 'pre' | 'term' | 'granted' | 'reason' | 'behind'>;
 type Answer = Pick<Extract<Fact, { kind: 'answer' }>, 'term' | 'pre' | 'granted'>;
 
-/** Messages under way; older ones are taken for lost. */
+/** The limit on in-flight messages. Beyond it, the oldest are treated as lost. */
 const UNDER_WAY_MAX = 10_000;
 
 /**
- * A message whose arrival nobody would log is left out: it would look lost. That are requests to members that gave no log or say nothing of votes, and
- * answers that came when the election was over.
+ * Records vote messages. A message whose arrival would not be logged is omitted, because it would look lost.
+ * This applies to requests to members that have no log or do not log votes, and to replies that arrived after
+ * the election.
  */
 export class VoteMessages {
   readonly #to: Recording;
   readonly #counted: ReadonlySet<Cause>;
-  /** Members that log each request which they take in. */
+  /** The members that log every vote request that they receive. */
   readonly #telling: ReadonlySet<NodeId>;
   readonly #underWay = new Map<string, EventId>();
-  /** Type, candidate and voter -> the term of the newest request. */
+  /** The term of the latest request, keyed by type, candidate and voter. */
   readonly #asked = new Map<string, Term>();
   #unsent = 0;
 
@@ -42,7 +45,7 @@ export class VoteMessages {
     this.#send(candidate.id, to, type, asked, body, 'log');
   }
 
-  /** The request came in, and the answer leaves. */
+  /** Records the delivery of a request and the sending of its reply. */
   cast(voter: ServerNode, candidate: NodeId, { pre, term, granted, reason, behind }: Cast, via: Via): void {
     const type = pre ? 'PreVote' : 'RequestVote';
     const asked = this.#askedIn(type, candidate, voter.id, term);
@@ -63,7 +66,7 @@ export class VoteMessages {
     this.#send(voter.id, candidate, `${type}Reply`, asked, body, 'derived', request);
   }
 
-  /** The answer came in. `voter` may have told nothing of it. */
+  /** Records the delivery of a reply. The voter may not have logged it. */
   answer(candidate: ServerNode, voter: ServerNode, { term, pre, granted }: Answer): EventId {
     const type = pre ? 'PreVoteReply' : 'RequestVoteReply';
     const asked = pre ? term + 1 : term;
@@ -74,7 +77,10 @@ export class VoteMessages {
     return this.#deliver(voter.id, candidate.id, type, asked, 'log');
   }
 
-  /** A voter's line may say no term, or, for a PreVote, its own one: then it is that of the newest request. */
+  /**
+   * Returns the term of the request. A voter's line may have no term, or its own term for a PreVote, so the
+   * latest request is used in those cases.
+   */
   #askedIn(type: string, candidate: NodeId, voter: NodeId, term: Term | undefined): Term | undefined {
     if (term !== undefined && type === 'RequestVote') return term;
     return this.#asked.get(`${type} ${candidate}>${voter}`) ?? term;
@@ -88,7 +94,7 @@ export class VoteMessages {
     if (!oldest.done) this.#underWay.delete(oldest.value);
   }
 
-  /** A message whose sending no log tells of has a number that no event has. */
+  /** Records a delivery. If no log has the send, the message gets an id that no event has. */
   #deliver(from: NodeId, to: NodeId, type: string, term: Term, via: Via): EventId {
     const key = keyOf(type, term, from, to);
     const message = this.#underWay.get(key) ?? `${from}/0/${++this.#unsent}`;
