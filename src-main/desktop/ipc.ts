@@ -52,7 +52,7 @@ export function carryApi(contents: WebContents, served: Served): void {
   /** @param handler Returns the result as JSON text. */
   function answer(channel: string, handler: (...parameters: unknown[]) => string | Promise<string>): void {
     contents.ipc.handle(channel, async (event, ...parameters: unknown[]): Promise<Reply> => {
-      if (!isOurPage(event)) return { ok: false, error: 'This page may not speak to the lab.' };
+      if (!isOurPage(event)) return { ok: false, error: 'This page is not allowed to access the lab.' };
       try {
         return { ok: true, json: await handler(...parameters) };
       } catch (error) {
@@ -74,15 +74,15 @@ export function carryApi(contents: WebContents, served: Served): void {
 
   function subscribe(number: unknown, stream: unknown, params: unknown): void {
     if (typeof number !== 'number' || subscriptions.has(number))
-      throw new Error('A subscription needs a number of its own.');
+      throw new Error('Each subscription needs a unique number.');
     if (subscriptions.size >= SUBSCRIPTIONS_MAX)
-      throw new Error(`A window may have ${SUBSCRIPTIONS_MAX} subscriptions, and has them.`);
+      throw new Error(`The window has reached the limit of ${SUBSCRIPTIONS_MAX} subscriptions.`);
     const decoded = decode(params);
     let taken: (() => void) | undefined;
     const push = (snapshot: unknown) =>
       new Promise<void>((resolve, reject) => {
         if (contents.isDestroyed() || !subscriptions.has(number))
-          return reject(new Error('The window is gone.'));
+          return reject(new Error('The window was closed.'));
         taken = resolve;
         contents.send(channels.snapshot, {
           subscription: number,
@@ -115,8 +115,7 @@ export function carryApi(contents: WebContents, served: Served): void {
     if (typeof number === 'number') subscriptions.get(number)?.taken();
   });
   answer(channels.openFile, async (file, ...more) => {
-    if (!isPath(file) || !more.every(isPath))
-      throw new Error('Only a file that is on this machine can be opened.');
+    if (!isPath(file) || !more.every(isPath)) throw new Error('Only local files can be opened.');
     return encode({ runId: await served.openFile(file, ...more) });
   });
   answer(channels.saveReport, async (report) =>
@@ -145,8 +144,8 @@ function encode(value: unknown): string {
 }
 
 function decode(text: unknown, bytesMax = CALL_BYTES_MAX): unknown {
-  if (typeof text !== 'string') throw new Error('Parameters travel as JSON text.');
+  if (typeof text !== 'string') throw new Error('Parameters must be sent as JSON text.');
   if (text.length > bytesMax)
-    throw new Error(`A call may be ${bytesMax / 1024} KiB long, and this one is longer.`);
+    throw new Error(`The request exceeds the size limit of ${bytesMax / 1024} KiB.`);
   return JSON.parse(text);
 }

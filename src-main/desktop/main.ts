@@ -73,13 +73,13 @@ function start(dataRoot: DataRoot): void {
   const log = openLog(dataRoot.logs);
   log.info({ version: app.getVersion(), electron: process.versions['electron'] }, 'started');
   app.on('render-process-gone', (_event, contents, details) => {
-    log.error(details, 'the page is gone');
+    log.error(details, 'the renderer process exited');
     if (details.reason !== 'clean-exit' && !contents.isDestroyed()) contents.reload();
   });
-  app.on('child-process-gone', (_event, details) => log.warn(details, 'a process of Chromium is gone'));
+  app.on('child-process-gone', (_event, details) => log.warn(details, 'a Chromium child process exited'));
 
   void settleAfterTheDead((text) => log.info(text)).catch((error: unknown) =>
-    log.error(error, 'settling what was left'),
+    log.error(error, 'crash recovery failed'),
   );
   const folders = new LastFolders(path.join(dataRoot.folder, 'folders.json'));
   const lab = createLab({
@@ -89,7 +89,7 @@ function start(dataRoot: DataRoot): void {
     showInFolder: (file) => shell.showItemInFolder(file),
     log: (level, text) => log[level](text),
   });
-  closeBeforeLeaving(lab, (error) => log.error(error, 'closing the lab'));
+  closeBeforeLeaving(lab, (error) => log.error(error, 'closing the lab failed'));
   servePage(session.defaultSession);
   refusePermissions(session.defaultSession);
   window = openLabWindow(lab, dataRoot, folders);

@@ -35,7 +35,7 @@ export async function saveReport(
     await writeFile(file, content);
   } catch (error) {
     const code = error instanceof Error && 'code' in error ? String(error.code) : String(error);
-    throw new Error(`${path.basename(file)} could not be written (${code}). Choose another folder.`, {
+    throw new Error(`Cannot write ${path.basename(file)} (${code}). Choose another folder.`, {
       cause: error,
     });
   }

@@ -15,8 +15,8 @@ export interface StartArguments {
 export const USAGE = `npm start -- [TRACE.qlab | quorum-lab://…]… [--browser] [--no-sandbox] [--SWITCH…]
 
   --browser      serve the window to a browser (also: --no-electron)
-  --no-sandbox   start Electron without Chromium's sandbox, as root must
-  --SWITCH       any other switch goes to Electron`;
+  --no-sandbox   start Electron without Chromium's sandbox (required as root)
+  --SWITCH       any other switch is passed to Electron`;
 
 export function parseArguments(given: readonly string[]): StartArguments {
   const known = new Set(['--browser', '--no-electron', '--no-sandbox', '--help', '-h']);

@@ -60,7 +60,7 @@ export async function isBuilt(root: string): Promise<boolean> {
 /** Builds `out/` unless it is up to date. Rejects with the bundler's output if the build fails. */
 export async function ensureBuilt(root: string, say: (line: string) => void): Promise<void> {
   if (await isBuilt(root)) return;
-  say('building the window (a few seconds, once)');
+  say('building the window (this takes a few seconds)');
   const warnings = await build(root);
   if (warnings) say(warnings);
 }

@@ -79,7 +79,7 @@ export function displayObstacle(machine: Machine): Obstacle | undefined {
   return listening
     ? undefined
     : {
-        reason: `no display answers at DISPLAY=${x}`,
+        reason: `no display is available at DISPLAY=${x}`,
         remedy: 'start it from a desktop session, or under "xvfb-run -a"',
       };
 }
@@ -104,7 +104,7 @@ export async function sandboxObstacle(
   if (machine.platform !== 'linux') return undefined;
   if (machine.isRoot) {
     return {
-      reason: "Chromium's sandbox does not start as root",
+      reason: "Chromium's sandbox cannot run as root",
       remedy: 'start it as another user, or with "npm start -- --no-sandbox"',
     };
   }
@@ -115,10 +115,10 @@ export async function sandboxObstacle(
     ({ file, value }) => machine.readFile(`/proc/sys/${file}`)?.trim() === value,
   );
   if (tried === undefined && setting === undefined) return undefined;
-  const allow = setting === undefined ? '' : `allow them ("sudo sysctl ${setting.allowed}"), or `;
+  const allow = setting === undefined ? '' : `enable them ("sudo sysctl ${setting.allowed}"), or `;
   return {
-    reason: "Chromium's sandbox cannot start: this system gives users no namespaces of their own",
-    remedy: `${allow}say "npm start -- --no-sandbox"`,
+    reason: "Chromium's sandbox cannot start, because unprivileged user namespaces are disabled",
+    remedy: `${allow}run "npm start -- --no-sandbox"`,
   };
 }
 
@@ -176,7 +176,7 @@ export async function binaryObstacle(machine: Machine, executable: string): Prom
     );
     if (missing.length > 0) {
       return {
-        reason: `Electron lacks the libraries ${missing.join(', ')}`,
+        reason: `Electron needs the missing libraries ${missing.join(', ')}`,
         remedy: `install them ("apt-get install ${packagesOf(missing, machine).join(' ')}" on Debian)`,
       };
     }
@@ -184,6 +184,6 @@ export async function binaryObstacle(machine: Machine, executable: string): Prom
   const words = tried?.output.trim().split('\n').at(-1)?.slice(0, 160);
   return {
     reason: `the Electron binary ${executable} does not run${words ? ` (${words})` : ''}`,
-    remedy: 'remove node_modules/electron/dist and start again, or point ELECTRON_EXEC_PATH at another',
+    remedy: 'remove node_modules/electron/dist and start again, or set ELECTRON_EXEC_PATH to another binary',
   };
 }

@@ -21,12 +21,12 @@ async function startLab(): Promise<URL> {
   // exits too.
   process.on('SIGINT', () => undefined);
   process.on('SIGTERM', () => lab.kill());
-  if (lab.stdout === null) throw new Error('The lab says nothing.');
+  if (lab.stdout === null) throw new Error('Cannot read the output of the lab.');
   for await (const line of createInterface(lab.stdout)) {
     const [address] = /http:\S+/.exec(line) ?? [];
     if (address !== undefined) return new URL(address);
   }
-  throw new Error('The lab said no address.');
+  throw new Error('The lab exited without printing its address.');
 }
 
 async function main(): Promise<void> {

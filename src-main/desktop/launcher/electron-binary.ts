@@ -24,7 +24,7 @@ export interface DownloadLimits {
 
 const LIMITS: DownloadLimits = { firstByteMsMax: 8_000, silenceMsMax: 60_000 };
 const REMEDY =
-  'run "npx install-electron" where the network allows it, or point ELECTRON_EXEC_PATH at an Electron binary';
+  'run "npx install-electron" with network access, or set ELECTRON_EXEC_PATH to an Electron binary';
 
 function electronPackage(root: string): string | undefined {
   try {
@@ -41,7 +41,7 @@ export function findElectron(root: string): ElectronBinary | undefined {
     if (existsSync(named)) return { found: true, executable: path.resolve(named) };
     return {
       found: false,
-      reason: `ELECTRON_EXEC_PATH names ${named}, which does not exist`,
+      reason: `ELECTRON_EXEC_PATH is set to ${named}, which does not exist`,
       remedy: 'correct it or unset it',
     };
   }
@@ -118,7 +118,7 @@ export async function downloadElectron(
     for (;;) {
       const tick = new Promise<undefined>((resolve) => setTimeout(resolve, 500, undefined));
       const code = await Promise.race([ended, tick]);
-      if (code === 0) return findElectron(root) ?? none('the installer of electron left no binary');
+      if (code === 0) return findElectron(root) ?? none('the Electron installer did not produce a binary');
       if (code !== undefined)
         return none(`the Electron binary could not be downloaded (${sentence(lastWords)})`);
       const now = performance.now();
@@ -129,9 +129,7 @@ export async function downloadElectron(
       }
       const allowed = bytes === 0 ? limits.firstByteMsMax : limits.silenceMsMax;
       if (now - grewAt > allowed)
-        return none(
-          `the download of the Electron binary stood still for ${Math.round((now - grewAt) / 1000)} s`,
-        );
+        return none(`the download of the Electron binary stalled for ${Math.round((now - grewAt) / 1000)} s`);
       const mb = Math.floor(bytes / 10_000_000) * 10;
       if (mb > saidMb && bytes > 0) {
         saidMb = mb;

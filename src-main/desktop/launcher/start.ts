@@ -68,7 +68,9 @@ function serveToBrowser(given: StartArguments): Promise<number> {
 }
 
 const instead = ({ reason, remedy }: Obstacle) =>
-  say(`No desktop window: ${reason}; to mend it, ${remedy}. Serving the window to a browser instead.`);
+  say(
+    `Cannot open the desktop window: ${reason}. To fix this, ${remedy}. Serving the window to a browser instead.`,
+  );
 
 async function main(): Promise<number> {
   const given = parseArguments(process.argv.slice(2));
@@ -86,8 +88,8 @@ async function main(): Promise<number> {
     const code = await openDesktop(decision.executable, given);
     if (code === 0 || told || performance.now() - startedAt > EARLY_MS) return code;
     instead({
-      reason: `Electron ended with code ${code} right after it started`,
-      remedy: 'see what it said above',
+      reason: `Electron exited with code ${code} right after it started`,
+      remedy: 'see its output above',
     });
   } else if (decision) {
     instead(decision);

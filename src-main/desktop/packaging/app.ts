@@ -73,7 +73,7 @@ export async function packApp(
   }).catch((error: unknown) => {
     throw explainDownload(error, `electron-v${electronVersion}-${form.platform}-${form.arch}.zip`);
   });
-  if (folder === undefined) throw new Error('Nothing was packaged.');
+  if (folder === undefined) throw new Error('The packager produced no output.');
   return folder;
 }
 

@@ -40,7 +40,7 @@ export async function packDeb(
       genericName: 'Consensus lab',
       maintainer: 'The Quorum Lab maintainers <maintainers@quorum-lab.invalid>',
       productDescription:
-        'Starts real consensus clusters on this machine, records every message, breaks them and replays what happened.',
+        'Runs real consensus clusters on this machine, injects faults, records every message and replays the runs.',
       section: 'devel',
       compression,
       mimeType: [TRACE_TYPE, 'x-scheme-handler/quorum-lab'],
@@ -62,7 +62,7 @@ export async function packDeb(
   mkdirSync(destination, { recursive: true });
   await installer.movePackage();
   const [file] = installer.options.packagePaths ?? [];
-  if (file === undefined) throw new Error('No package was made.');
+  if (file === undefined) throw new Error('The installer produced no package.');
   return file;
 }
 

@@ -26,6 +26,8 @@ export function parseGivenElectron(
   const [, version, zipFolder, sqliteBinding] =
     new RegExp(`^([^:]+):(${drive}[^:]+)(?::(.+))?$`).exec(value) ?? [];
   if (version === undefined || zipFolder === undefined)
-    throw new Error(`QUORUM_LAB_ELECTRON is "${value}". Write ${GIVEN_ELECTRON_SYNTAX}, or unset it.`);
+    throw new Error(
+      `QUORUM_LAB_ELECTRON has the invalid value "${value}". Use ${GIVEN_ELECTRON_SYNTAX}, or unset it.`,
+    );
   return { version, zipFolder, ...(sqliteBinding === undefined ? {} : { sqliteBinding }) };
 }

@@ -51,7 +51,7 @@ export async function packMacApp(
     appBundleId: 'com.quorum-lab.app',
     appCategoryType: 'public.app-category.developer-tools',
     appCopyright: 'MIT licence',
-    protocols: [{ name: 'Link into a run', schemes: ['quorum-lab'] }],
+    protocols: [{ name: 'Quorum Lab link', schemes: ['quorum-lab'] }],
     extendInfo: documents,
     ...signing,
   };

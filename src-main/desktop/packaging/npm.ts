@@ -18,6 +18,6 @@ export function packNpm(staged: string, destination: string): string {
   // The output is an array, or since npm 11 an object keyed by package name.
   const answer = JSON.parse(stdout) as { filename: string }[] | Record<string, { filename: string }>;
   const [packed] = Object.values(answer);
-  if (packed === undefined) throw new Error('npm pack made no file.');
+  if (packed === undefined) throw new Error('npm pack produced no file.');
   return path.join(destination, packed.filename);
 }

@@ -25,7 +25,7 @@ const isLive = computed(() => runs.byId.get(exchange.target?.runId ?? '')?.statu
 const purpose = computed(() => exchange.formats.find(({ format }) => format === exchange.format)?.purpose);
 const action = computed(() => {
   if (exchange.way === 'link') return 'Copy link';
-  if (exchange.way === 'report') return 'Choose what it holds…';
+  if (exchange.way === 'report') return 'Choose contents…';
   if (exchange.busy) return 'Exporting…';
   return connection.capabilities?.host === 'browser' ? 'Download' : 'Save…';
 });
@@ -68,18 +68,20 @@ async function goToReport(): Promise<void> {
 <template>
   <ModalDialog
     :open="exchange.target !== null"
-    :title="`Hand over “${exchange.target?.title}”`"
+    :title="`Export “${exchange.target?.title}”`"
     class="top-[8vh] max-h-[88vh] w-[min(34rem,92vw)] overflow-y-auto"
     @close="exchange.close()"
   >
     <template #description>
       {{
-        isLive ? 'The run goes on. It is handed over as it stands by then.' : 'The run itself stays as it is.'
+        isLive
+          ? 'The run continues. The export contains everything recorded up to that point.'
+          : 'Exporting does not change the run.'
       }}
     </template>
     <form class="grid gap-3" @submit.prevent="act()">
       <fieldset class="grid gap-2">
-        <legend class="sr-only">How to hand it over</legend>
+        <legend class="sr-only">Export as</legend>
         <label v-for="it in WAYS" :key="it.way" class="flex cursor-pointer items-start gap-2">
           <input
             v-model="exchange.way"
@@ -121,8 +123,8 @@ async function goToReport(): Promise<void> {
         <span>
           Redact
           <span id="export-redact" class="block text-small text-t2">
-            Keys, values, errors, notes and what names this machine give way to hashes. Equal values stay
-            equal within the file; nobody can look them up.
+            Replace keys, values, errors, notes and machine details with hashes. Equal values stay equal
+            within the file, but the originals cannot be recovered.
           </span>
         </span>
       </label>
@@ -137,7 +139,7 @@ async function goToReport(): Promise<void> {
       </div>
       <p v-else class="text-t2">
         <template v-if="exchange.exporting">{{ transferWords(exchange.exporting) }}</template>
-        <template v-else-if="exchange.busy">Choose where it goes.</template>
+        <template v-else-if="exchange.busy">Choose where to save the file.</template>
         <template v-else>&nbsp;</template>
       </p>
       <div class="flex justify-end gap-2">
@@ -147,7 +149,7 @@ async function goToReport(): Promise<void> {
           class="button"
           @click="exchange.cancel(exchange.exporting)"
         >
-          Cancel the export
+          Cancel export
         </button>
         <DialogClose v-else class="button">Close</DialogClose>
         <button type="submit" class="button button-primary" :disabled="!canAct">{{ action }}</button>

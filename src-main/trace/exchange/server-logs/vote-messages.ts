@@ -71,7 +71,7 @@ export class VoteMessages {
     const type = pre ? 'PreVoteReply' : 'RequestVoteReply';
     const asked = pre ? term + 1 : term;
     if (!this.#underWay.has(keyOf(type, asked, voter.id, candidate.id))) {
-      const reason = `${candidate.id} has its answer`;
+      const reason = `${candidate.id} logged its reply`;
       this.cast(voter, candidate.id, { pre, term: asked, granted, reason }, 'derived');
     }
     return this.#deliver(voter.id, candidate.id, type, asked, 'log');
