@@ -1,6 +1,6 @@
 /**
- * Who may talk to the browser host: requests to our own name and port, from our own pages, with the cookie that the one-time
- * token of the printed address was exchanged for.
+ * Authenticates requests to the browser host. A request must address the host's own name and port, come from
+ * its own pages, and carry the cookie that was issued for the one-time token.
  */
 import { randomBytes, timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
@@ -13,17 +13,20 @@ export class Admission {
 
   constructor(port: number) {
     this.#hosts = new Set([`127.0.0.1:${port}`, `localhost:${port}`]);
-    // Cookies do not know ports: two hosts on one machine need two names.
+    // Cookies are not scoped by port, so two hosts on one machine need different cookie names.
     this.#cookieName = `quorum-lab-${port}`;
   }
 
-  /** The token of the address to print; it works once. */
+  /** The one-time token for the printed address. */
   get token(): string {
     if (this.#token === undefined) throw new Error('The token has been used.');
     return this.#token;
   }
 
-  /** The Host and Origin are ours. A missing Origin is allowed where the caller says so (plain page loads send none). */
+  /**
+   * True if the Host and Origin headers match this server. A missing Origin is accepted unless
+   * `originRequired` is set, because plain page loads send none.
+   */
   isOurs(request: IncomingMessage, originRequired: boolean): boolean {
     const { host, origin } = request.headers;
     if (host === undefined || !this.#hosts.has(host)) return false;
@@ -39,7 +42,10 @@ export class Admission {
     return given !== undefined && equal(given, this.#session);
   }
 
-  /** The Set-Cookie header that a right token buys, once; undefined for a wrong or used one. */
+  /**
+   * Exchanges the one-time token for a Set-Cookie header. Returns undefined if the token is wrong or already
+   * used.
+   */
   exchange(token: string): string | undefined {
     if (this.#token === undefined || !equal(token, this.#token)) return undefined;
     this.#token = undefined;

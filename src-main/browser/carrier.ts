@@ -1,4 +1,4 @@
-/** The API over one WebSocket. */
+/** Serves the API over one WebSocket. */
 import type { WebSocket } from 'ws';
 import { z } from 'zod';
 import type { Lab } from '../lab/lab.ts';
@@ -18,7 +18,10 @@ interface Subscription {
   taken: (() => void) | undefined;
 }
 
-/** Serves one window until its socket closes. Snapshots wait for the window's `ack` of the one before. */
+/**
+ * Serves one window until its socket closes. Each snapshot is sent only after the window has acknowledged the
+ * previous one.
+ */
 export function serveWindow(socket: WebSocket, lab: Lab): void {
   const subscriptions = new Map<number, Subscription>();
   const send = (message: object) => {

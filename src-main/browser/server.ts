@@ -1,4 +1,4 @@
-/** Serves the window and the API to browsers on this machine; listens on 127.0.0.1 only. */
+/** Serves the window and the API to browsers on this machine. It listens only on 127.0.0.1. */
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
@@ -24,14 +24,17 @@ export interface BrowserHost {
 }
 
 export interface BrowserHostOptions {
-  /** 0 lets the system choose. */
+  /** The TCP port. 0 lets the system choose one. */
   port: number;
-  /** Trace files or links to show in the first window. */
+  /** Trace files or links to open in the first window. */
   open: readonly string[];
   log(level: 'info' | 'warn' | 'error', text: string): void;
 }
 
-/** Rejects with a sentence when the port is taken, the window is not built or a file to open is no trace. */
+/**
+ * Starts the server. Rejects with a message for the user if the port is in use, the window is not built, or a
+ * file to open is not a trace.
+ */
 export async function startBrowserHost(options: BrowserHostOptions): Promise<BrowserHost> {
   pageFolder();
   const lab = createLab({ kind: 'browser', log: options.log });
@@ -78,7 +81,8 @@ async function listen(lab: Lab, links: string[], port: number): Promise<BrowserH
     answer(request, response, admission, lab).catch((error: Error) => refuse(response, 500, error.message));
   });
   server.on('upgrade', (request, socket, head) => {
-    // Until a WebSocket has it nobody else listens, and a connection reset would end the lab.
+    // The socket has no error listener until the WebSocket takes over, so a connection reset would crash the
+    // lab.
     socket.on('error', () => socket.destroy());
     if (request.url !== '/api' || !admission.isOurs(request, true) || !admission.isAdmitted(request)) {
       socket.end('HTTP/1.1 403 Forbidden\r\nConnection: close\r\n\r\n');
@@ -86,7 +90,7 @@ async function listen(lab: Lab, links: string[], port: number): Promise<BrowserH
     }
     sockets.handleUpgrade(request, socket, head, (webSocket) => {
       serveWindow(webSocket, lab);
-      // What the command line named opens in the first window only.
+      // Traces and links from the command line open only in the first window.
       for (const link of links.splice(0)) webSocket.send(JSON.stringify({ t: 'link', link }));
     });
   });
@@ -115,7 +119,8 @@ async function answer(
   if (request.method === 'GET' && url.pathname === '/' && token !== null) {
     const cookie = admission.exchange(token);
     if (cookie === undefined && !admission.isAdmitted(request)) return refuse(response, 403, USED);
-    // Not a redirect: one that began at another site would not carry a SameSite=Strict cookie.
+    // Use a meta refresh, because a redirect that started at another site would not send a SameSite=Strict
+    // cookie.
     response.writeHead(200, {
       'content-type': 'text/html; charset=utf-8',
       'cache-control': 'no-store',
@@ -138,12 +143,12 @@ async function answer(
   response.end(request.method === 'HEAD' ? undefined : file.body);
 }
 
-/** That are sent together: logs of a cluster, with those that were rotated. */
+/** The maximum number of files in one upload, such as a cluster's logs including rotated ones. */
 const FILES_MAX = 200;
 
 const USED = `This window has not been let in: the address that was printed works once. Start "${commandText('serve')}" again for a new one.`;
 
-/** An exported file, once: it is removed when it has been sent, or the browser has gone. */
+/** Sends an exported file once. The file is deleted after it is sent or the browser disconnects. */
 async function giveDownload(address: string, response: ServerResponse, lab: Lab): Promise<void> {
   const download = lab.takeDownload(address);
   if (download === undefined)
@@ -184,11 +189,12 @@ async function takeUpload(
           );
     json(response, 200, { runId });
   } catch (error) {
-    // What is still under way is not waited for.
+    // Close the connection instead of waiting for the rest of the upload.
     if (!request.complete) response.setHeader('connection', 'close');
     if (error instanceof TooLarge)
       return json(response, 413, { error: `${error.message} Open it by name: ${commandText('serve FILE')}` });
-    // An answer like any other: a refused file is no failure of the request, and a browser would report one in its console.
+    // Use status 200, because a rejected file is not a failed request and the browser would log an error
+    // status in its console.
     json(response, 200, { error: (error as Error).message });
   }
 }

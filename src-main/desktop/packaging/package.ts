@@ -1,4 +1,4 @@
-/** `npm run package -- FORMAT…`: builds what people install, and leaves it in `dist/`. */
+/** `npm run package -- FORMAT…`: builds installable packages in `dist/`. */
 import { mkdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { reasonOf } from '../../runtime/reason.ts';
@@ -20,7 +20,7 @@ const { version } = JSON.parse(readFileSync(path.join(root, 'package.json'), 'ut
 
 const givenElectron = (): GivenElectron | undefined => parseGivenElectron(process.env['QUORUM_LAB_ELECTRON']);
 
-/** Several formats hold the same app, which is made once. */
+/** Memoizes a build step, because several formats contain the same app. */
 function once(make: () => Promise<string>): () => Promise<string> {
   let made: Promise<string> | undefined;
   return () => (made ??= make());
@@ -34,7 +34,7 @@ const windowsApp = once(async () => {
   return app;
 });
 
-/** An archive that any user unpacks anywhere. */
+/** Builds a tar archive that can be unpacked anywhere without root. */
 async function packTar(): Promise<string> {
   const folder = path.basename(await linuxApp());
   const name = `quorum-lab-${version}-linux-${process.arch}`;
@@ -57,9 +57,9 @@ const packZip = async (): Promise<string> =>
 
 interface Format {
   readonly make: () => string | Promise<string>;
-  /** Everywhere, where nothing is said. */
+  /** The platforms that can build this format. The default is all of them. */
   readonly madeOn?: Readonly<Partial<Record<NodeJS.Platform, string>>>;
-  /** Programs that the system may lack, and where they come from. */
+  /** The external tools that the format needs, and how to install them. */
   readonly tools?: { readonly names: readonly string[]; readonly remedy: string };
 }
 
@@ -81,7 +81,7 @@ const FORMATS: Readonly<Record<string, Format>> = {
   },
   zip: {
     make: packZip,
-    // The other systems have a program of their own for it.
+    // macOS and Windows have built-in tools that create zip files.
     ...(process.platform === 'linux' ? { tools: { names: ['zip'], remedy: '"apt install zip"' } } : {}),
   },
   dmg: { make: async () => packDmg(await macApp(), version, dist), madeOn: { darwin: 'macOS' } },
@@ -97,7 +97,7 @@ FOLDER contains electron-vVERSION-PLATFORM-ARCH.zip. SQLITE is an optional build
 
 resources/packaging/README.md describes the formats and code signing.`;
 
-/** One sentence on why this machine cannot make the format; undefined where it can. */
+/** Returns why this machine cannot build the format, or undefined if it can. */
 function obstacle(name: string): string | undefined {
   const format = FORMATS[name];
   if (format === undefined) return `There is no package "${name}": ${USAGE}`;

@@ -1,6 +1,7 @@
 /**
- * The `prepare` script: builds the command when npm installs the lab from a git URL. A checkout skips it (see `.npmrc`) and builds on first
- * use. Without the development packages there is nothing to build with.
+ * The `prepare` script, which builds the command when npm installs the lab from a git URL. A checkout skips
+ * it (see `.npmrc`) and builds on first use. It does nothing if the development dependencies are not
+ * installed.
  */
 import { existsSync } from 'node:fs';
 import path from 'node:path';

@@ -1,12 +1,16 @@
-/** Signatures, where the environment holds the secrets for them. Without those a package is made all the same, and a line says so. */
+/**
+ * Signs packages if the environment provides credentials. Otherwise the package is built unsigned and a
+ * message is printed.
+ */
 import type { Options } from '@electron/packager';
 import { sign } from '@electron/windows-sign';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
 /**
- * `MACOS_SIGNING_IDENTITY` names a certificate in the keychain; `APPLE_API_KEY` (a file), `APPLE_API_KEY_ID` and `APPLE_API_ISSUER` let Apple
- * look at the app, without which macOS opens it for nobody who downloaded it.
+ * Returns the macOS signing options. `MACOS_SIGNING_IDENTITY` names a certificate in the keychain.
+ * `APPLE_API_KEY` (a file), `APPLE_API_KEY_ID` and `APPLE_API_ISSUER` enable notarisation, without which
+ * macOS refuses to open a downloaded app.
  */
 export function macSigning(
   environment: Environment = process.env,
@@ -20,7 +24,7 @@ export function macSigning(
   const osxSign = {
     identity,
     continueOnError: false,
-    // V8 compiles while it runs.
+    // V8 needs the JIT entitlement.
     optionsForFile: () => ({ hardenedRuntime: true, entitlements: ['com.apple.security.cs.allow-jit'] }),
   };
   const { APPLE_API_KEY: key, APPLE_API_KEY_ID: keyId, APPLE_API_ISSUER: issuer } = environment;
@@ -31,8 +35,8 @@ export function macSigning(
 }
 
 /**
- * Signs programs of Windows with what `WINDOWS_CERTIFICATE_FILE` and `WINDOWS_CERTIFICATE_PASSWORD`, or `WINDOWS_SIGN_WITH_PARAMS` for a key
- * that lies elsewhere, say to Microsoft's tool.
+ * Signs Windows executables with Microsoft's signing tool. It uses `WINDOWS_CERTIFICATE_FILE` and
+ * `WINDOWS_CERTIFICATE_PASSWORD`, or `WINDOWS_SIGN_WITH_PARAMS` for a key that is stored elsewhere.
  */
 export async function signForWindows(
   what: { readonly appDirectory: string } | { readonly files: string[] },

@@ -1,4 +1,4 @@
-/** Gathers in one folder what ships: the command and the window are the same build. */
+/** Collects the files to ship in one folder. The command and the desktop app use the same build. */
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 
@@ -15,9 +15,12 @@ interface Manifest {
   readonly dependencies: Readonly<Record<string, string>>;
 }
 
-/** This package is not in the build, because it is compiled for each system. */
+/** This dependency is not bundled, because it is compiled for each platform. */
 const NATIVE = 'better-sqlite3';
-/** The mark of a build belongs to the machine that made it; what packages are made with is in them already. */
+/**
+ * The files not to ship. The build stamp is specific to this machine, and the packaging resources are only
+ * needed to build packages.
+ */
 const LEFT_OUT = new Set(['out/.built-from', 'resources/packaging']);
 
 /** Empties `folder` and fills it from a finished build. */

@@ -1,4 +1,4 @@
-/** What people install on Windows: an installer for one person, and a folder that runs from anywhere. */
+/** Packages the desktop app for Windows as a per-user installer or a portable folder. */
 import { readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { packApp } from './app.ts';
@@ -7,7 +7,7 @@ import { runTool } from './tool.ts';
 
 const EXECUTABLE = 'Quorum Lab.exe';
 
-/** @returns the folder */
+/** Packages the app and returns its folder. */
 export function packWindowsApp(
   root: string,
   staged: string,
@@ -17,7 +17,7 @@ export function packWindowsApp(
   const packaging = path.join(root, 'resources/packaging');
   const complete = (folder: string) => {
     const command = readFileSync(path.join(packaging, 'quorum-lab.cmd'), 'utf8');
-    // The command processor misses labels in files with the line ends of Unix.
+    // cmd.exe can miss labels in files with Unix line endings.
     writeFileSync(path.join(folder, 'quorum-lab.cmd'), command.replace(/\r?\n/g, '\r\n'));
   };
   const form = {
@@ -35,7 +35,11 @@ export function packWindowsApp(
   return packApp(root, staged, destination, form, given);
 }
 
-/** @param more further arguments of makensis */
+/**
+ * Builds the NSIS installer and returns its path.
+ *
+ * @param more Extra arguments for makensis.
+ */
 export function packInstaller(
   root: string,
   app: string,
@@ -48,7 +52,7 @@ export function packInstaller(
     APP: app,
     OUTPUT: file,
     VERSION: version,
-    // Windows counts versions in four numbers.
+    // Windows version numbers have four parts.
     NUMBERS: `${version.replace(/[^\d.].*$/, '')}.0`,
     SIZE_KB: String(Math.ceil(sizeBytes(app) / 1024)),
   };
@@ -60,7 +64,8 @@ export function packInstaller(
 
 export function packWindowsZip(app: string, version: string, destination: string): string {
   const file = path.join(destination, `quorum-lab-${version}-windows-x64.zip`);
-  // Windows has no zip; its tar makes one of what a name ends in. The one of Git's shell does not, and often comes first.
+  // Windows has no `zip`, but its `tar` picks the format from the file extension. Use the full path, because
+  // Git's `tar` cannot do that and is often first on the PATH.
   if (process.platform === 'win32')
     runTool(path.join(process.env['SystemRoot'] ?? 'C:\\Windows', 'System32', 'tar.exe'), [
       '-a',

@@ -1,11 +1,11 @@
 /**
- * The bridge between the page and the lab. It runs sandboxed and isolated: the page gets six functions and no
- * Electron.
+ * The bridge between the page and the lab. It runs sandboxed and isolated, and gives the page a small API
+ * with no access to Electron.
  */
 import { contextBridge, ipcRenderer, webUtils } from 'electron';
 import { channels, type Reply, type SnapshotMessage } from '../channels.ts';
 
-/** A hidden window takes a snapshot about this often. */
+/** The acknowledgement delay of a hidden window, which limits how often it receives snapshots. */
 const HIDDEN_ACKNOWLEDGE_MS = 1_000;
 
 interface Subscription {
@@ -17,7 +17,7 @@ const subscriptions = new Map<number, Subscription>();
 const linkListeners = new Set<(link: string) => void>();
 let subscriptionsMade = 0;
 
-/** Answers with JSON text. */
+/** Sends a request to the main process and returns the result as JSON text. */
 async function ask(channel: string, ...parameters: unknown[]): Promise<string> {
   const reply = (await ipcRenderer.invoke(channel, ...parameters)) as Reply;
   if (reply.ok) return reply.json;
@@ -25,8 +25,8 @@ async function ask(channel: string, ...parameters: unknown[]): Promise<string> {
 }
 
 /**
- * Runs `task` once the page has taken what it was given. It does not wait for a frame: asking for one makes the page lay out and paint
- * although nothing on it may have changed.
+ * Runs `task` after the page has processed the snapshot. It does not wait for an animation frame, because
+ * requesting one forces layout and paint even if nothing changed.
  */
 function whenTaken(task: () => void): void {
   setTimeout(task, document.hidden ? HIDDEN_ACKNOWLEDGE_MS : 0);
@@ -69,7 +69,7 @@ contextBridge.exposeInMainWorld('quorumLab', {
     };
   },
 
-  /** The path is read here, from a file that a person gave the page; the page itself never sees it. */
+  /** The preload script reads the paths of the files that the user provided. The page never sees them. */
   openFile: (...files: File[]) =>
     ask(channels.openFile, ...files.map((file) => webUtils.getPathForFile(file))),
 
