@@ -19,7 +19,7 @@ export class Admission {
 
   /** The one-time token for the printed address. */
   get token(): string {
-    if (this.#token === undefined) throw new Error('The token has been used.');
+    if (this.#token === undefined) throw new Error('The token has already been used.');
     return this.#token;
   }
 

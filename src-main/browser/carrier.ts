@@ -29,9 +29,9 @@ export function serveWindow(socket: WebSocket, lab: Lab): void {
   };
 
   const subscribe = (number: number, stream: string, params: unknown) => {
-    if (subscriptions.has(number)) throw new Error('A subscription needs a number of its own.');
+    if (subscriptions.has(number)) throw new Error('Each subscription needs a unique number.');
     if (subscriptions.size >= SUBSCRIPTIONS_MAX)
-      throw new Error(`A window may hold ${SUBSCRIPTIONS_MAX} subscriptions.`);
+      throw new Error(`The window has reached the limit of ${SUBSCRIPTIONS_MAX} subscriptions.`);
     const subscription: Subscription = { end: () => undefined, taken: undefined };
     subscriptions.set(number, subscription);
     try {
@@ -62,7 +62,7 @@ export function serveWindow(socket: WebSocket, lab: Lab): void {
   socket.on('message', (data, isBinary) => {
     const request = isBinary ? undefined : parse(data.toString());
     if (!request) {
-      socket.close(1008, 'not of the API');
+      socket.close(1008, 'invalid API message');
       return;
     }
     switch (request.t) {

@@ -53,7 +53,7 @@ async function linksTo(lab: Lab, open: readonly string[]): Promise<string[]> {
     const isLink = item.startsWith('quorum-lab:');
     if (isLink && !parseLink(item))
       throw new Error(
-        `"${item}" is no link of Quorum Lab; one looks like quorum-lab://run/<run id>/timeline. Copy it again.`,
+        `"${item}" is not a valid Quorum Lab link. Links look like quorum-lab://run/<run id>/timeline. Copy the link again.`,
       );
     links.push(isLink ? item : formatLink({ runId: await lab.openFile(item), view: 'timeline' }));
   }
@@ -66,9 +66,11 @@ async function listen(lab: Lab, links: string[], port: number): Promise<BrowserH
     server.once('error', (error: NodeJS.ErrnoException) => {
       reject(
         error.code === 'EADDRINUSE'
-          ? new Error(`Port ${port} on 127.0.0.1 is in use. Name another with --port, or leave it out.`)
+          ? new Error(
+              `Port ${port} on 127.0.0.1 is in use. Choose another with --port, or omit --port to use a free one.`,
+            )
           : new Error(
-              `Port ${port} on 127.0.0.1 cannot be used (${error.code}). Name another with --port, or leave it out.`,
+              `Port ${port} on 127.0.0.1 cannot be used (${error.code}). Choose another with --port, or omit --port to use a free one.`,
             ),
       );
     });
@@ -135,7 +137,7 @@ async function answer(
   if (request.method === 'POST' && url.pathname === '/upload')
     return takeUpload(request, response, admission, lab);
   if (request.method !== 'GET' && request.method !== 'HEAD')
-    return refuse(response, 405, 'Only GET and the upload of traces.');
+    return refuse(response, 405, 'Method not allowed. Only GET requests and trace uploads are supported.');
   if (request.method === 'GET' && url.pathname.startsWith('/download/'))
     return giveDownload(url.pathname, response, lab);
   const file = await readPageFile(url.pathname);
@@ -146,13 +148,13 @@ async function answer(
 /** The maximum number of files in one upload, such as a cluster's logs including rotated ones. */
 const FILES_MAX = 200;
 
-const USED = `This window has not been let in: the address that was printed works once. Start "${commandText('serve')}" again for a new one.`;
+const USED = `This browser is not authorised, because the printed link works only once. Run "${commandText('serve')}" again to get a new link.`;
 
 /** Sends an exported file once. The file is deleted after it is sent or the browser disconnects. */
 async function giveDownload(address: string, response: ServerResponse, lab: Lab): Promise<void> {
   const download = lab.takeDownload(address);
   if (download === undefined)
-    return refuse(response, 404, 'This file has been fetched already. Export it again.');
+    return refuse(response, 404, 'This file has already been downloaded. Export it again.');
   const { file, name, done } = download;
   try {
     const { size } = await stat(file);
@@ -174,7 +176,8 @@ async function takeUpload(
   admission: Admission,
   lab: Lab,
 ): Promise<void> {
-  if (!admission.isOurs(request, true)) return refuse(response, 403, 'Uploads come from our own page.');
+  if (!admission.isOurs(request, true))
+    return refuse(response, 403, 'Uploads are accepted only from the Quorum Lab page.');
   const header = request.headers['x-file-name'];
   const names = typeof header === 'string' ? header.split(',').map(decodeName) : ['the file'];
   const ofBytes = Number(request.headers['content-length']);
@@ -192,7 +195,9 @@ async function takeUpload(
     // Close the connection instead of waiting for the rest of the upload.
     if (!request.complete) response.setHeader('connection', 'close');
     if (error instanceof TooLarge)
-      return json(response, 413, { error: `${error.message} Open it by name: ${commandText('serve FILE')}` });
+      return json(response, 413, {
+        error: `${error.message} Open it from the command line instead: ${commandText('serve FILE')}`,
+      });
     // Use status 200, because a rejected file is not a failed request and the browser would log an error
     // status in its console.
     json(response, 200, { error: (error as Error).message });
@@ -202,9 +207,9 @@ async function takeUpload(
 function sentFiles(names: readonly string[], lengths: unknown): { name: string; bytes: number }[] {
   const bytes = String(lengths).split(',').map(Number);
   if (names.length > FILES_MAX)
-    throw new Error(`${names.length} files are too many at once. Send at most ${FILES_MAX}.`);
+    throw new Error(`Cannot upload ${names.length} files at once. Upload at most ${FILES_MAX}.`);
   if (bytes.length !== names.length || !bytes.every((count) => Number.isSafeInteger(count) && count >= 0))
-    throw new Error('Several files are sent with the length of each.');
+    throw new Error('An upload of several files must include the length of each file.');
   return names.map((name, at) => ({ name, bytes: bytes[at] ?? 0 }));
 }
 

@@ -70,7 +70,7 @@ const FORMATS: Readonly<Record<string, Format>> = {
     madeOn: { linux: 'Linux' },
     tools: {
       names: ['dpkg-deb', 'fakeroot'],
-      remedy: 'on Debian and Ubuntu "apt install dpkg-dev fakeroot"',
+      remedy: 'on Debian and Ubuntu, run "apt install dpkg-dev fakeroot"',
     },
   },
   tar: { make: packTar, madeOn: { linux: 'Linux' } },
@@ -82,7 +82,7 @@ const FORMATS: Readonly<Record<string, Format>> = {
   zip: {
     make: packZip,
     // macOS and Windows have built-in tools that create zip files.
-    ...(process.platform === 'linux' ? { tools: { names: ['zip'], remedy: '"apt install zip"' } } : {}),
+    ...(process.platform === 'linux' ? { tools: { names: ['zip'], remedy: 'run "apt install zip"' } } : {}),
   },
   dmg: { make: async () => packDmg(await macApp(), version, dist), madeOn: { darwin: 'macOS' } },
 };
@@ -100,13 +100,13 @@ resources/packaging/README.md describes the formats and code signing.`;
 /** Returns why this machine cannot build the format, or undefined if it can. */
 function obstacle(name: string): string | undefined {
   const format = FORMATS[name];
-  if (format === undefined) return `There is no package "${name}": ${USAGE}`;
+  if (format === undefined) return `Unknown package format "${name}". Usage: ${USAGE}`;
   const { madeOn, tools } = format;
   if (madeOn !== undefined && !(process.platform in madeOn))
-    return `The package "${name}" is made on ${Object.values(madeOn).join(' or ')}.`;
+    return `The "${name}" package can only be built on ${Object.values(madeOn).join(' or ')}.`;
   const lacking = tools?.names.find((tool) => !hasTool(tool));
   if (tools === undefined || lacking === undefined) return undefined;
-  return `The package "${name}" needs ${lacking}, which is not here: ${tools.remedy}.`;
+  return `The "${name}" package needs ${lacking}, which is not installed: ${tools.remedy}.`;
 }
 
 async function main(names: readonly string[]): Promise<number> {
@@ -116,7 +116,7 @@ async function main(names: readonly string[]): Promise<number> {
   }
   const found =
     names.length === 0
-      ? `Say what to make: ${USAGE}`
+      ? `Specify a package format: ${USAGE}`
       : names.map(obstacle).find((text) => text !== undefined);
   if (found !== undefined) {
     console.error(found);

@@ -30,7 +30,7 @@ export function macSigning(
   const { APPLE_API_KEY: key, APPLE_API_KEY_ID: keyId, APPLE_API_ISSUER: issuer } = environment;
   if (key && keyId && issuer)
     return { osxSign, osxNotarize: { appleApiKey: key, appleApiKeyId: keyId, appleApiIssuer: issuer } };
-  say('Signed, and not notarised: APPLE_API_KEY, APPLE_API_KEY_ID and APPLE_API_ISSUER are not all set.');
+  say('Signed but not notarised: APPLE_API_KEY, APPLE_API_KEY_ID and APPLE_API_ISSUER are not all set.');
   return { osxSign };
 }
 

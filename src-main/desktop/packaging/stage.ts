@@ -54,7 +54,7 @@ function repositoryField(environment: NodeJS.ProcessEnv): { repository?: { type:
 function readme(productName: string): string {
   return `# ${productName}
 
-Runs, records, breaks and replays real consensus clusters.
+Runs, records and replays real consensus clusters, and injects faults into them.
 
     quorum-lab serve                     # the window, in a browser on this machine
     quorum-lab run leader-crash --json   # a scenario on real processes
