@@ -83,7 +83,7 @@ export class ValueSearch {
 
   /**
    * @param attempt The attempt number, from 0. Each attempt has a larger budget. Even attempts jump back when
-   *   stuck, which finds most linearizations but cannot prove that none exists.
+   *   stuck. That finds most linearizations, but after a jump it cannot prove that none exists.
    */
   constructor(values: HeldValues, operations: readonly Operation[], budget: SearchBudget, attempt: number) {
     this.#budget = budget;
