@@ -6,7 +6,7 @@ import type { ReleaseHow } from '../node-messages.ts';
 import type { DoorWorld } from './door-world.ts';
 import { DelayLane, FadingLane, RateLane, type Lane } from './lane.ts';
 
-/** A fault on a door, with the id under which it is recorded. */
+/** An active link fault and the id under which it is recorded. */
 export interface ActingDoorFault {
   readonly id: FaultId;
   readonly fault: DoorFault;
@@ -15,7 +15,7 @@ export interface ActingDoorFault {
 type Acting<T extends DoorFault['type']> = { readonly id: FaultId; readonly fault: FaultOf<T> };
 type Deliver = (envelope: Envelope) => void;
 
-/** A copy of a message that has arrived and waits. */
+/** A copy of a message that has arrived and is waiting. */
 interface Waiting {
   readonly envelope: Envelope;
   readonly deliver: Deliver;
@@ -23,10 +23,10 @@ interface Waiting {
 
 const NONE: readonly never[] = [];
 
-/** So long a line is looked through for those that are out. */
+/** Once a queue reaches this length, messages that have already left are pruned from it. */
 const LINE_LENGTH = 256;
 
-/** One that a lane lets wait. */
+/** A message that is delayed in a lane. */
 interface Slowed extends Waiting {
   isOut: boolean;
 }
@@ -38,12 +38,16 @@ export interface Held extends Waiting {
 }
 
 /**
- * The door behind one inbound link. Faults act on a message in the order in which it would meet them on its way: `partition` and `loss`
- * take it away, `replay` and `duplicate` copy it, `rate`, then `delay` let it wait in the order of arrival, `reorder` lets it wait and
- * others pass; and where it comes out, `partition` once more, `clog` and `hold`. A replayed copy comes in behind `duplicate`.
+ * The fault filter (door) on one inbound link. Faults apply to a message in this order:
  *
- * Time that passes here counts from the sending, so that the delay asked for is the delay seen, however long the way over the
- * loopback took; it passes in the receiver, so that a message outlives its sender.
+ * 1. `partition` and `loss` drop it.
+ * 2. `replay` and `duplicate` copy it. A replayed copy enters after `duplicate`.
+ * 3. `rate` and then `delay` hold it back without reordering.
+ * 4. `reorder` delays it and lets others overtake it.
+ * 5. On exit, `partition` is checked again, followed by `clog` and `hold`.
+ *
+ * Delays are measured from the send time, so the observed delay matches the requested one regardless of
+ * loopback latency. They happen in the receiver, so a message can outlive its sender.
  */
 export class LinkDoor {
   readonly #link: string;
@@ -59,9 +63,9 @@ export class LinkDoor {
   #holds: readonly Acting<'hold'>[] = [];
   readonly #lanes = new Map<FaultId, Lane>();
   #fading: Lane[] = [];
-  /** Copies that wait in lanes. */
+  /** The number of message copies waiting in lanes. */
   #underWay = 0;
-  /** What rate limits let wait, which passes when they end. */
+  /** The messages queued by each rate limit. They are released when the limit ends. */
   readonly #slowed = new Map<FaultId, Slowed[]>();
   readonly #clogged = new Map<FaultId, Waiting[]>();
   #held: Held[] = [];
@@ -71,22 +75,22 @@ export class LinkDoor {
     this.#world = world;
   }
 
-  /** Nothing acts here and nobody waits: messages need not come by. */
+  /** True if no fault is active and no message is delayed, so messages can bypass this filter. */
   get idle(): boolean {
     return this.#faults.length === 0 && this.#underWay === 0;
   }
 
-  /** Messages that wait to be released, the one that has waited longest first. */
+  /** The held messages, oldest first. */
   get held(): readonly Held[] {
     return this.#held;
   }
 
   /**
-   * Replaces the faults that act. What a fault that is over kept back passes, in order, what a rate limit let wait as well, unless a
-   * partition takes it; what is delayed still comes at its time.
+   * Replaces the active faults. Messages that an ended fault held back, including those queued by a rate
+   * limit, are delivered in order unless a partition drops them. Delayed messages keep their delivery time.
    */
   set(faults: readonly ActingDoorFault[]): void {
-    // Most of what begins or ends on a cluster concerns other links.
+    // Most fault changes in a cluster affect other links.
     const isSame = ({ id }: ActingDoorFault, at: number): boolean => this.#faults[at]?.id === id;
     if (faults.length === this.#faults.length && faults.every(isSame)) return;
     const over = this.#faults.filter(({ id }) => !faults.some((fault) => fault.id === id));
@@ -116,7 +120,7 @@ export class LinkDoor {
         this.#copy(envelope, deliver, cameNs);
   }
 
-  /** @returns whether it was held here */
+  /** Releases a held message. Returns false if this filter does not hold it. */
   release(
     held: Held,
     how: ReleaseHow,
@@ -146,14 +150,17 @@ export class LinkDoor {
     return false;
   }
 
-  /** One more copy has come over the link. */
+  /** Records and queues an extra copy of a message. */
   #copy(envelope: Envelope, deliver: Deliver, cameNs: Nanoseconds): void {
     const { from, type } = envelope.message;
     this.#world.record({ kind: 'arrive', message: messageId(envelope), from, type });
     this.#queue(envelope, deliver, cameNs);
   }
 
-  /** `cameNs` is when the copy set out: what time it has been under way already counts. */
+  /**
+   * Queues a copy of a message. `cameNs` is when it was sent, so time already spent in transit counts towards
+   * its delay.
+   */
   #queue(envelope: Envelope, deliver: Deliver, cameNs: Nanoseconds): void {
     const nowNs = this.#world.nowNs();
     let leavesNs = cameNs;
@@ -181,7 +188,7 @@ export class LinkDoor {
     this.#world.at(leavesNs, () => this.#comeOut(slowed));
   }
 
-  /** Messages before it that are out already are forgotten now and then. */
+  /** Adds a message to a rate limit's queue, and occasionally prunes messages that have already left. */
   #letWait(line: Slowed[] | undefined, slowed: Slowed): void {
     if (line === undefined) return;
     if (line.length >= LINE_LENGTH && line[0]?.isOut === true) {
@@ -242,7 +249,9 @@ export class LinkDoor {
       else this.release(held, 'drop', undefined, dropReason(partition));
   }
 
-  /** The slowest part of a link comes first: rates, then delays. */
+  /**
+   * Updates the lanes. Rate limits come first because they are the bottleneck of a link, followed by delays.
+   */
   #openLanes(): void {
     const nowNs = this.#world.nowNs();
     this.#fading = this.#fading.filter(({ lastNs }) => lastNs > nowNs);
@@ -260,7 +269,7 @@ export class LinkDoor {
   }
 
   #of<T extends DoorFault['type']>(type: T): readonly Acting<T>[] {
-    // Few types act at a time, and this is asked of each.
+    // Avoid an allocation: this runs for every fault type, and few are active at a time.
     if (!this.#faults.some(({ fault }) => fault.type === type)) return NONE;
     return this.#faults.filter((acting): acting is Acting<T> => acting.fault.type === type);
   }
@@ -274,7 +283,10 @@ export class LinkDoor {
     return this.#stream(type)() < share;
   }
 
-  /** One a kind of fault, so that one kind's draws leave another's as they are. */
+  /**
+   * Returns the random stream for a fault type. Each type has its own, so that one does not affect another's
+   * random choices.
+   */
   #stream(type: DoorFault['type']): () => number {
     let stream = this.#streams.get(type);
     if (stream === undefined) {
@@ -292,7 +304,7 @@ function meets(
   return messages === undefined || messages.includes(message.type);
 }
 
-/** The reason that is recorded for a message that this fault drops. */
+/** Returns the reason to record for a message that this fault drops. */
 export function dropReason({
   id,
   fault,

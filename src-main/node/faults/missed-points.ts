@@ -3,7 +3,10 @@ import type { DeathPoint } from '../../trace/model/faults/death-points.ts';
 import { protocolName } from '../../trace/model/protocols.ts';
 import { deathPointsOf } from './death-places.ts';
 
-/** Why a node of the protocol would never die of this fault; undefined if it can. */
+/**
+ * Returns an error message if the fault names a crash point that the protocol never reaches, and otherwise
+ * undefined.
+ */
 export function missesPoint(protocol: ProtocolId, fault: object | undefined): string | undefined {
   const { point } = (fault ?? {}) as { readonly point?: DeathPoint | undefined };
   if (point === undefined || deathPointsOf(protocol).includes(point)) return undefined;

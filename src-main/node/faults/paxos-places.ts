@@ -1,10 +1,16 @@
-/** The points of a Paxos node's work. A promise stands where a vote would, and an acceptance where an entry is appended. */
+/**
+ * The crash points of a Paxos node. A promise takes the place of a vote, and an acceptance takes the place of
+ * an append.
+ */
 import { proposerOf } from '../../consensus/paxos/ballots.ts';
 import type { Message, Row, Term } from '../../consensus/replica.ts';
 import type { Places, PointContext } from './death-places.ts';
 import { isCandidacy, isEntry, isLeadersMark, isOwnMark, isVote, message, rows } from './places-of-rows.ts';
 
-/** It truncates nothing, and its configuration never changes. */
+/**
+ * The Multi-Paxos crash points. There are none for truncation or configuration changes, which Paxos does not
+ * have.
+ */
 export const PAXOS_PLACES: Places = {
   receive: { at: 'deliver' },
   'vote-before-write': { at: 'write-begin', is: rows(isVote) },
@@ -38,7 +44,10 @@ export const PAXOS_PLACES: Places = {
   'restore-after': { at: 'restored' },
 };
 
-/** A promise is for one slot, and a ballot of its own is promised like any other. */
+/**
+ * The basic Paxos crash points. Promises are per slot, and a node stores its own ballot like any other
+ * promise.
+ */
 export const BASIC_PAXOS_PLACES: Places = {
   ...PAXOS_PLACES,
   'vote-before-write': { at: 'write-begin', is: rows(isPromiseToOther) },

@@ -1,4 +1,7 @@
-/** Points of a node's work by the rows that it writes, which mean the same in every protocol with a log: votes or promises, entries, snapshots. */
+/**
+ * Predicates that identify crash points by the rows being written: votes or promises, entries and snapshots.
+ * They apply to every protocol.
+ */
 import type { Message, Persist, Row } from '../../consensus/replica.ts';
 import type { Place, PointContext } from './death-places.ts';
 

@@ -1,4 +1,4 @@
-/** The points of a Raft node's work, by what its rows and messages mean. */
+/** The crash points of a Raft node, identified by the rows that it writes and the messages that it sends. */
 import type { LogIndex, Message, Persist, Row } from '../../consensus/replica.ts';
 import type { DeathPoint } from '../../trace/model/faults/death-points.ts';
 import type { Place } from './death-places.ts';
@@ -55,7 +55,10 @@ function isConfiguration({ space, value }: Row): boolean {
   return space === 'log' && (value as { readonly kind?: unknown }).kind === 'configuration';
 }
 
-/** Entries leave the log's end only where they contradict the leader's; from its beginning they go together with a snapshot's mark. */
+/**
+ * True if a write truncates conflicting entries. Compaction also deletes entries, but always together with a
+ * snapshot row.
+ */
 function truncates({ deletes, puts }: Persist): boolean {
   return deletes.some(({ space }) => space === 'log') && !puts.some(isMark);
 }
@@ -64,7 +67,7 @@ function isGrant({ type, body }: Message): boolean {
   return type === 'RequestVoteReply' && (body as { readonly granted?: unknown }).granted === true;
 }
 
-/** Acknowledges entries, not a heartbeat. */
+/** True for a reply that acknowledges entries, as opposed to a heartbeat. */
 function isAcknowledgement({ type, body }: Message): boolean {
   if (type !== 'AppendEntriesReply') return false;
   const { success, matchIndex, prevLogIndex } = body as {

@@ -4,8 +4,9 @@ import type { Disk, DurableFacts } from '../host/ports.ts';
 import { quantileAt, standardNormal } from './distribution.ts';
 
 /**
- * A disk whose writes take longer (fault `slow-disk`). A write begins when its time is over, so a node that dies meanwhile has lost it.
- * The node goes on with what waits for no write: it answers heartbeats and reads and, as a leader, sends entries on.
+ * Delays disk writes (the `slow-disk` fault). A write starts only after its delay, so it is lost if the node
+ * dies in the meantime. The node continues any work that needs no write: it answers heartbeats and reads, and
+ * a leader keeps replicating.
  */
 export class SlowDisk implements Disk {
   readonly #disk: Disk;
@@ -18,7 +19,7 @@ export class SlowDisk implements Disk {
     this.#random = random;
   }
 
-  /** Replaces the faults before; a write under way keeps its time. */
+  /** Replaces the active faults. A pending write keeps its delay. */
   set(faults: readonly ActingFault[]): void {
     this.#fault = undefined;
     for (const { fault } of faults) if (fault.type === 'slow-disk') this.#fault = fault;
@@ -37,7 +38,7 @@ export class SlowDisk implements Disk {
     return this.#disk.durable();
   }
 
-  /** A write that has not begun never does. */
+  /** Cancels any write that has not started. */
   stop(): void {
     clearTimeout(this.#waiting);
   }

@@ -1,6 +1,6 @@
 import type { ActingFault, FaultOf } from '../../trace/model/faults/fault.ts';
 
-/** `cpu-stall`: again and again the process's only thread is busy with nothing. */
+/** Implements the `cpu-stall` fault by periodically blocking the process's only thread in a busy loop. */
 export class Stalls {
   #id: string | undefined;
   #timer: NodeJS.Timeout | undefined;

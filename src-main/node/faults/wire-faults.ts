@@ -4,9 +4,9 @@ import { endsOf } from '../../trace/model/faults/links.ts';
 import type { Disturbance } from '../transport/disturbance.ts';
 import type { DoorWorld } from './door-world.ts';
 
-/** The connections on which a node hears the others. */
+/** Controls a node's inbound connections. */
 export interface Wire {
-  /** From now on the connection from that node is treated so, and those that take its place; undefined: as usual. */
+  /** Applies a disturbance to the current and future connections from a node. Undefined removes it. */
   disturb(from: NodeId, disturbance: Disturbance | undefined): void;
   /** Resets the connection from that node, if there is one. */
   reset(from: NodeId, reason: string): void;
@@ -17,12 +17,15 @@ interface ActingTransportFault {
   readonly fault: TransportFault;
 }
 
-/** Faults of inbound connections and their bytes: `corrupt`, `reset`, `half-open`, `slice`, `slow-close`. */
+/**
+ * Applies the faults that affect inbound connections and their bytes: `corrupt`, `reset`, `half-open`,
+ * `slice` and `slow-close`.
+ */
 export class WireFaults {
   readonly #to: NodeId;
   readonly #wire: Wire;
   readonly #world: Omit<DoorWorld, 'record'>;
-  /** The faults that act on each inbound link, by their ids. */
+  /** The ids of the active faults on each inbound link. */
   #ids = new Map<NodeId, string>();
   #resets = new Set<string>();
 
@@ -32,7 +35,7 @@ export class WireFaults {
     this.#world = world;
   }
 
-  /** Replaces the faults that act; those of other kinds and on other links do not concern it. */
+  /** Replaces the active faults. Faults of other kinds or on other links are ignored. */
   set(faults: readonly ActingFault[]): void {
     const byFrom = this.#byFrom(faults);
     const ids = new Map<NodeId, string>();
@@ -105,7 +108,7 @@ export class WireFaults {
   }
 }
 
-/** Flips the bit at that share of the payload. */
+/** Flips one bit of the payload. `place` is its position as a fraction of the length. */
 function flipBit(payload: Buffer, place: number): true {
   const bit = Math.floor(place * payload.length * 8);
   const at = bit >> 3;

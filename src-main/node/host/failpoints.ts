@@ -1,36 +1,42 @@
 /**
- * Where in its work a process can be made to die. What a turn comes past is said without a word about the protocol: whoever arms a
- * point looks at the rows, the message or the entries and knows whether this is it.
+ * The hooks at which a node process can be made to crash. They are independent of the protocol: the code that
+ * arms a crash point inspects the rows, message or entries to decide whether it matches.
  */
 import type { Entry, LogIndex, Message, Persist } from '../../consensus/replica.ts';
 
 export type Seam =
-  /** A message is delivered, and that is on record; the replica has not seen it. */
+  /** A message's delivery is recorded, but the replica has not seen it yet. */
   | { readonly at: 'deliver'; readonly message: Message }
-  /** `begin`: nothing of it is on disk; `open`: in its transaction, before it is committed; `durable`: synced, and nobody knows. */
+  /**
+   * `write-begin`: nothing is on disk yet. `write-open`: the transaction is written but not committed.
+   * `write-durable`: it is synced but not yet reported.
+   */
   | { readonly at: 'write-begin' | 'write-open' | 'write-durable'; readonly batch: readonly Persist[] }
-  /** Recorded as sent: about to be handed to the network, or on its way. */
+  /** The send is recorded. `send` is before the message is passed to the network, and `sent` is after. */
   | { readonly at: 'send' | 'sent'; readonly message: Message }
-  /** Committed, and about to run. */
+  /** Committed entries are about to be applied. */
   | { readonly at: 'apply'; readonly entries: readonly Entry[] }
-  /** What was applied is about to be stored: in the transaction of state and applied index, and after it. */
+  /** Applied state is being stored. `store-open` is inside the transaction, and `store-done` is after it. */
   | { readonly at: 'store-open' | 'store-done'; readonly applied: LogIndex }
-  /** A client is about to be answered, or the answer is on its way. */
+  /** Before and after a reply is sent to a client. */
   | { readonly at: 'answer' | 'answered' }
-  /** The image of entry `index`: about to be made here, and made; from another node about to be kept, and kept; put in the state's place. */
+  /**
+   * Before and after the snapshot at `index` is saved locally (`save`), stored after being received (`keep`),
+   * or restored (`restore`).
+   */
   | {
       readonly at: 'save' | 'saved' | 'keep' | 'kept' | 'restore' | 'restored';
       readonly index: LogIndex;
     };
 
 export interface Failpoints {
-  /** Only then is `pass` to be called: it costs nothing while nobody wants this process to die. */
+  /** Call `pass` only if this is true, so that the hooks cost nothing when no crash point is armed. */
   readonly armed: boolean;
-  /** Comes back unless this is the point, and the time, at which to die. */
+  /** Reports that a hook was reached. It returns unless an armed crash point triggers. */
   pass(seam: Seam): void;
 }
 
-/** Nobody wants this process to die. */
+/** Failpoints that never trigger. */
 export const unarmed: Failpoints = {
   armed: false,
   pass: () => undefined,

@@ -44,12 +44,12 @@ interface OperatorCommand {
 }
 
 /**
- * The turn loop: runs a replica and obeys its effects. It knows the replica contract and the ports, no protocol and
- * no world; a node process and the simulation run this very loop.
+ * The turn loop, which runs a replica and executes its effects. It depends only on the replica contract and
+ * the ports, so node processes and the simulation share it.
  *
- * One turn drains what arrived, one step an input; records; lets leave what may leave at once; makes every write of
- * the turn durable together; records; lets leave what waited for it; applies what was committed; answers clients.
- * Everything that leaves goes through the outbox, which records first.
+ * In each turn, the host steps the replica once per input and sends the messages that need no write. It then
+ * makes all of the turn's writes durable together, sends the messages that waited for them, applies committed
+ * entries and replies to clients. All output goes through the outbox, which records it first.
  */
 export class Host<P extends Parcel = Parcel> {
   readonly #replica: Replica;
@@ -70,7 +70,7 @@ export class Host<P extends Parcel = Parcel> {
 
   #step = 0;
   #now: Milliseconds = 0;
-  /** A replica comes up waiting for a leader. */
+  /** A replica starts with its election timer running. */
   #armedTimer = 'election';
   #armedBy: EventId | undefined;
 
@@ -87,7 +87,7 @@ export class Host<P extends Parcel = Parcel> {
     this.#reads = new WaitingReads(this.#outbox, parts.machine);
   }
 
-  /** Lets the replica's first timer run: it was armed when the replica came up, outside any step. */
+  /** Starts the replica's first timer, which was armed when the replica was created, outside any step. */
   start(): void {
     const { deadline } = this.#replica;
     const now = this.#readClock();
@@ -103,7 +103,7 @@ export class Host<P extends Parcel = Parcel> {
     this.#clock.alarm(deadline);
   }
 
-  /** A peer's message has arrived; the door decides when it is delivered. */
+  /** Handles a message from a peer. The inbound fault filter decides when it is delivered. */
   arrive(envelope: Envelope): void {
     const { from, type } = envelope.message;
     this.#recorder.record({ kind: 'arrive', message: messageId(envelope), from, type }, 0);
@@ -120,7 +120,7 @@ export class Host<P extends Parcel = Parcel> {
     this.#clock.soon();
   }
 
-  /** One turn. The clock calls it; calling it with nothing to do does no harm. */
+  /** Runs one turn. The clock calls this, and it is safe to call when there is nothing to do. */
   turn(): void {
     this.#stepMessages();
     this.#stepRequests();
@@ -150,7 +150,7 @@ export class Host<P extends Parcel = Parcel> {
     }
   }
 
-  /** Everything that clients proposed since the last turn becomes one input, and everything they want to read another. */
+  /** Combines all client proposals since the last turn into one input, and all reads into another. */
   #stepRequests(): void {
     if (this.#requests.length === 0) return;
     const requests = this.#requests;
@@ -210,8 +210,8 @@ export class Host<P extends Parcel = Parcel> {
   }
 
   /**
-   * Works off everything that the steps of this turn asked for, and what that asks for in turn. Whatever waits for nothing leaves
-   * before the next write begins: the others write while this node does, and no client waits for a write that is none of its own.
+   * Executes the effects of this turn's steps, and any effects that those cause. Output that is ready is sent
+   * before the next write starts, so that peers write in parallel and no client waits for an unrelated write.
    */
   #obey(): void {
     do {
@@ -223,7 +223,7 @@ export class Host<P extends Parcel = Parcel> {
       this.#outbox.release();
       if (batch !== undefined && begun !== undefined) this.#write(batch, begun);
     } while (this.#writes.canGoOn(this.#machine.busy !== true));
-    // What made nothing leave is on record a little later than what did.
+    // Flush the events that caused no output. The others were flushed before their output was sent.
     this.#recorder.flush();
   }
 
@@ -237,7 +237,7 @@ export class Host<P extends Parcel = Parcel> {
     this.#disk.write(batch.persists, () => {
       this.#noteWritten(batch, begun, startedNs);
       if (!returned) return;
-      // The disk took its time, so this is outside any turn: go on from here.
+      // The write completed asynchronously, outside any turn, so continue from here.
       this.#obey();
       this.#clock.alarm(this.#replica.deadline);
     });
@@ -263,7 +263,7 @@ export class Host<P extends Parcel = Parcel> {
     const messages = this.#writes.takeMessages();
     if (messages.length === 0) return;
     for (const { message, step, cause } of messages) this.#outbox.stageMessage(message, step, cause);
-    // Before anything is applied: a leader waits for these.
+    // Send these before applying entries, because the leader is waiting for them.
     this.#outbox.release();
   }
 
@@ -309,7 +309,7 @@ export class Host<P extends Parcel = Parcel> {
     this.#reads.answerUpTo(index, step, restored);
   }
 
-  /** One step of the replica: records what changed and queues or stages what it asks for. */
+  /** Runs one step of the replica, records its transitions and queues its effects. */
   #feed(input: Input, step: number, cause: EventId | undefined): void {
     const now = this.#readClock();
     const effects: Effects = this.#replica.step(input, now);
@@ -326,7 +326,10 @@ export class Host<P extends Parcel = Parcel> {
     if (effects.machine.length > 0) this.#obeyMachineRequests(effects, cause);
   }
 
-  /** A restore changes the state and waits its turn; everything else is done at once, and the replica hears of it. */
+  /**
+   * Executes state machine requests immediately and feeds back their responses. A restore is queued instead,
+   * because it changes the state.
+   */
   #obeyMachineRequests({ machine }: Effects, cause: EventId | undefined): void {
     for (const request of machine) {
       if (request.kind === 'restore-snapshot') {
@@ -348,7 +351,7 @@ export class Host<P extends Parcel = Parcel> {
     else this.#recorder.record(transition, step, cause);
   }
 
-  /** A deadline on the node's clock is recorded as one on the run's. */
+  /** Records a timer, converting its deadline from the node's clock to the run's clock. */
   #recordTimer(
     { timer, deadline, timeoutMs }: TimerTransition,
     now: Milliseconds,
@@ -371,7 +374,7 @@ export class Host<P extends Parcel = Parcel> {
     return this.#replica.timer ?? this.#armedTimer;
   }
 
-  /** The node's clock as the replica sees it: a backward step shows as a freeze. */
+  /** Reads the node's clock for the replica. A backward jump appears as a freeze. */
   #readClock(): Milliseconds {
     this.#now = Math.max(this.#now, this.#clock.now());
     return this.#now;

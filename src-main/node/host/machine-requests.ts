@@ -2,7 +2,10 @@ import type { MachineAnswer, MachineRequest } from '../../consensus/replica.ts';
 import type { Failpoints } from './failpoints.ts';
 import type { Machine } from './ports.ts';
 
-/** Does what a replica asks of the state machine, but for a restore, which waits its turn among the entries to apply. */
+/**
+ * Executes a replica's request to the state machine. Restores are not handled here, because they are queued
+ * with the entries to apply.
+ */
 export function obeyMachineRequest(
   machine: Machine,
   request: Exclude<MachineRequest, { kind: 'restore-snapshot' }>,

@@ -17,8 +17,8 @@ interface StagedAnswer {
 }
 
 /**
- * The only way out of a node. Staging records; `release` makes the records outlive the process and only then hands
- * over to the network. Nothing else in the host holds the network, so nothing can leave unrecorded.
+ * The only path by which messages and replies leave a node. Staging records an event. `release` flushes the
+ * events and only then passes the output to the network, so nothing can be sent without being recorded.
  */
 export class Outbox<P extends Parcel> {
   readonly #recorder: Recorder;
@@ -55,14 +55,14 @@ export class Outbox<P extends Parcel> {
     });
   }
 
-  /** An answer to a client that has gone is neither recorded nor sent. */
+  /** Stages a reply. If the client has disconnected, the reply is neither recorded nor sent. */
   stageAnswer(client: ClientLink, answer: Answer, step: number, cause: EventId | undefined): void {
     if (client.gone) return;
     this.#recorder.record(answerPayload(answer), step, cause);
     this.#answers.push({ client, answer });
   }
 
-  /** Everything staged leaves, and everything recorded so far outlives the process before it does. */
+  /** Flushes all recorded events, then sends everything that is staged. */
   release(): void {
     if (this.#messages.length === 0 && this.#answers.length === 0) return;
     this.#recorder.flush();
@@ -79,7 +79,10 @@ export class Outbox<P extends Parcel> {
     this.#network.flush();
   }
 
-  /** What left before the point at which the process dies has left for good, and what comes after it has not. */
+  /**
+   * Sends and flushes one item at a time, so that a crash point cleanly separates what was sent from what was
+   * not.
+   */
   #releaseOneByOne(messages: readonly StagedMessage<P>[], answers: readonly StagedAnswer[]): void {
     for (const staged of messages) {
       const { message } = staged.envelope;
@@ -108,7 +111,7 @@ export class Outbox<P extends Parcel> {
 }
 
 function answerPayload({ operation, outcome, index, reason, reasonCode, read }: Answer): EventPayload {
-  // A write that went well is spared the spreads.
+  // Fast path without spreads for a successful write.
   if (index !== null && reason === null && read === 'log')
     return { kind: 'answer', operation, outcome, index };
   return {

@@ -1,6 +1,6 @@
 /**
- * What the turn loop asks of the world. A node process gives it real ones (monotonic clock, SQLite, TCP, spool); the
- * simulation gives it virtual ones. Nothing here speaks of one protocol.
+ * The interfaces that the turn loop needs from its environment. A node process provides real ones (monotonic
+ * clock, SQLite, TCP, spool), and the simulation provides virtual ones. They are the same for all protocols.
  */
 import type { ReasonCode } from '../../consensus/reasons.ts';
 import type {
@@ -17,24 +17,30 @@ import type {
 import type { EventHead, EventId, EventPayload, Nanoseconds } from '../../trace/model/events.ts';
 
 export interface Clock {
-  /** The node's own clock. It may drift, step or freeze; the host never lets the replica see it decrease. */
+  /**
+   * Returns the time on the node's own clock. It may drift, jump or freeze, but the host never lets the
+   * replica see it go backwards.
+   */
   now(): Milliseconds;
-  /** Call the host's `turn` at `at` on this clock, or soon after; replaces what was asked before; undefined: not at all. */
+  /**
+   * Schedules the host's `turn` for time `at` on this clock, or soon after. It replaces the previous alarm,
+   * and undefined cancels it.
+   */
   alarm(at: Milliseconds | undefined): void;
-  /** Call the host's `turn` soon, once, after what arrives together has arrived. */
+  /** Schedules one `turn`, to run after all input that is currently arriving. */
   soon(): void;
 }
 
-/** Appends events to the trace. `SpoolWriter` is one. */
+/** Appends events to the trace. `SpoolWriter` implements it. */
 export interface Recorder {
   record(payload: EventPayload, step: number, cause?: EventId, atNs?: Nanoseconds): EventHead;
-  /** When it returns, everything recorded so far outlives this process. */
+  /** Ensures that all events recorded so far survive the death of this process. */
   flush(): void;
-  /** Nanoseconds since the run's start. */
+  /** Returns the nanoseconds since the start of the run. */
   now(): Nanoseconds;
 }
 
-/** What the disk is known to hold, for the trace. */
+/** A summary of the durable state, for the trace. */
 export interface DurableFacts {
   readonly lastIndex: LogIndex;
   readonly term: Term;
@@ -43,74 +49,98 @@ export interface DurableFacts {
 
 export interface Disk {
   /**
-   * Makes the writes durable, in order, in one transaction, then calls `done`: at once, if the disk is synchronous.
-   * Not called again before `done`. A write that fails is never reported done: it throws, and the node ends, because
-   * a retry that succeeds proves nothing about what is durable.
+   * Makes the writes durable, in order and in one transaction, and then calls `done`, possibly synchronously.
+   * The host does not call `write` again before `done`. A failed write throws and ends the node, because a
+   * successful retry would not prove what is durable.
    */
   write(batch: readonly Persist[], done: () => void): void;
   durable(): DurableFacts;
 }
 
-/** What running one entry gave. */
+/** The result of applying one entry. */
 export interface MachineResult {
   readonly ok: boolean;
   readonly value: string | null;
-  /** Why not, in words. */
+  /** A human-readable reason for a failure. */
   readonly reason?: string;
-  /** Not `ok`, but perhaps it took effect before: the session has forgotten. */
+  /** Set if the command failed but may have been applied earlier. The session no longer remembers it. */
   readonly uncertain?: true;
-  /** The session had applied this operation before: nothing changed, and this is what it gave then (dissertation §6.3). */
+  /**
+   * Set if the operation is a duplicate. Nothing changed, and this is the original result (dissertation
+   * §6.3).
+   */
   readonly repeated?: true;
 }
 
-/** The replicated state machine, and the images of its state that snapshots are made of. */
+/** The replicated state machine and its snapshot images. */
 export interface Machine {
   readonly applied: LogIndex;
-  /** It takes nothing new for now: what is committed waits. When that ends, whoever knows asks the clock for a turn. */
+  /** While true, committed entries wait. The code that clears it must ask the clock for a turn. */
   readonly busy?: boolean;
-  /** Runs the entries, in index order, and stores state and applied index in one transaction. One result an entry. */
+  /**
+   * Applies the entries in index order and returns one result per entry. The state and the applied index are
+   * stored in one transaction.
+   */
   apply(entries: readonly Entry[]): readonly MachineResult[];
-  /** Runs a command that changes nothing against the state as it stands here, however old that is. */
+  /** Runs a read-only command against the local state, which may be stale. */
   read(data: string): MachineResult;
-  /** Makes a durable image of the state as it stands. The same state gives the same bytes on every node. @returns its bytes */
+  /**
+   * Saves a durable image of the current state and returns its size in bytes. The same state produces the
+   * same bytes on every node.
+   */
   saveSnapshot(index: LogIndex): number;
-  /** At most `bytesMax` bytes of the image of `index` from `offset` on; undefined if that image is not there any more. */
+  /**
+   * Reads at most `bytesMax` bytes of the image at `index`, starting at `offset`. Returns undefined if the
+   * image no longer exists.
+   */
   readChunk(
     index: LogIndex,
     offset: number,
     bytesMax: number,
   ): { readonly data: Uint8Array; readonly total: number } | undefined;
-  /** Stores an image that came from elsewhere, durably; the state stays as it is. @returns why it cannot be one, if so */
+  /**
+   * Durably stores an image received from another node, without changing the state. Returns an error message
+   * if the image is invalid.
+   */
   keepSnapshot(index: LogIndex, parts: readonly Uint8Array[]): string | undefined;
-  /** Replaces the state, and `applied`, by the image of `index`. @returns its bytes @throws if there is none */
+  /**
+   * Replaces the state and `applied` with the image at `index`, and returns its size in bytes. Throws if
+   * there is no such image.
+   */
   restoreSnapshot(index: LogIndex): number;
 }
 
-/** A message with the id of its `send` event: `message.from`, the sender's incarnation, the event's number. */
+/**
+ * A message together with the id of its `send` event, which consists of `message.from`, `incarnation` and
+ * `seq`.
+ */
 export interface Envelope {
   readonly incarnation: number;
   readonly seq: number;
   readonly message: Message;
-  /** As it travels. */
+  /** The size of the message on the wire. */
   readonly bytes: number;
-  /** When its sending was recorded, on the run's clock; 0 in a run that is not recorded. */
+  /** When the send was recorded, on the run's clock. It is 0 if the run is not recorded. */
   readonly sentNs: Nanoseconds;
 }
 
-/** A client's connection, opaque to the host. */
+/** A client's connection, which is opaque to the host. */
 export interface ClientLink {
-  /** The connection has ended: an answer would reach nobody. */
+  /** True once the connection has closed and replies can no longer be delivered. */
   readonly gone: boolean;
 }
 
-/** How a read is answered: by an entry in the log, as the protocol can without one, or from the local state at once, however old. */
+/**
+ * How a read is served: through the log, with ReadIndex or a lease, or directly from the local state, which
+ * may be stale.
+ */
 export type ReadHow = 'log' | ReadMode | 'stale';
 
 export interface Request {
   readonly operation: OperationId;
-  /** The state machine's command as text. */
+  /** The encoded state machine command. */
   readonly data: string;
-  /** `log` for everything that is no read. */
+  /** The read mode. It is `log` for writes. */
   readonly read: ReadHow;
   readonly client: ClientLink;
   /** The client's `invoke` event. */
@@ -118,8 +148,9 @@ export interface Request {
 }
 
 /**
- * ok, fail: decided and applied at `index`; refused: certainly not applied, and `leader` may know better;
- * uncertain: it may still be applied.
+ * A reply to a client. `ok` and `fail` mean that the operation was applied at `index`. `refused` means that
+ * it was definitely not applied, and `leader` may name a node to try. `uncertain` means that it may still be
+ * applied.
  */
 export interface Answer {
   readonly operation: OperationId;
@@ -128,34 +159,37 @@ export interface Answer {
   readonly index: LogIndex | null;
   readonly leader: NodeId | null;
   readonly reason: string | null;
-  /** Recorded in the trace; not sent to the client. */
+  /** Recorded in the trace, but not sent to the client. */
   readonly reasonCode?: ReasonCode | undefined;
-  /** How a read was served; `log` for everything else. */
+  /** How a read was served. It is `log` for writes. */
   readonly read: ReadHow;
 }
 
-/** A message as it will go over the wire, but for its id. */
+/** A serialized message that does not have its id yet. */
 export interface Parcel {
   readonly bytes: number;
 }
 
 export interface Network<P extends Parcel = Parcel> {
-  /** Puts a message into the form in which it travels; nothing leaves. */
+  /** Serializes a message without sending it. */
   pack(message: Message): P;
-  /** Takes a packed message for sending. Returns why it will never leave, if so. */
+  /** Queues a serialized message for sending. Returns the reason if it has to be dropped. */
   send(parcel: P, envelope: Envelope): string | undefined;
   answer(client: ClientLink, answer: Answer): void;
-  /** Everything taken leaves now, in one write a connection. */
+  /** Sends everything that is queued, with one write per connection. */
   flush(): void;
 }
 
-/** Stands behind every inbound link and decides when, and whether, a message that arrived reaches the replica. */
+/**
+ * A door is the inbound fault filter of a node. It decides whether and when an arriving message reaches the
+ * replica.
+ */
 export interface Door {
   /** Calls `deliver` now, later, more than once or never. */
   admit(envelope: Envelope, deliver: (envelope: Envelope) => void): void;
 }
 
-/** The door as it is while no fault acts on the link. */
+/** A filter that delivers every message immediately. */
 export const openDoor: Door = {
   admit(envelope, deliver) {
     deliver(envelope);

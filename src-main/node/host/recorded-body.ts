@@ -1,7 +1,10 @@
 import type { Entry, LogIndex, Message, Term } from '../../consensus/replica.ts';
 import type { TermRun } from '../../consensus/status.ts';
 
-/** Log entries as a trace shows them: where they lie and of which terms, without the payloads. There may be holes between runs. */
+/**
+ * A summary of log entries for the trace: their indexes and terms, without payloads. There may be gaps
+ * between runs.
+ */
 export interface RecordedEntries {
   readonly count: number;
   readonly first: LogIndex | null;
@@ -9,7 +12,10 @@ export interface RecordedEntries {
   readonly terms: readonly TermRun[];
 }
 
-/** The body of a message as its `send` event carries it: log entries give way to `RecordedEntries`, bytes to their number. */
+/**
+ * Returns a message body as it is stored in the `send` event. Entries are replaced by `RecordedEntries`, and
+ * binary data by its length.
+ */
 export function recordedBody(message: Message): object {
   const body = message.body as { readonly [field: string]: unknown };
   const { entries, data } = body;
@@ -18,7 +24,10 @@ export function recordedBody(message: Message): object {
   return { ...body, entries: recordedEntries(entries as readonly Entry[]) };
 }
 
-/** Where each entry says in which ballot it was accepted, a run ends with that too. */
+/**
+ * Groups entries into runs. If they carry the ballot in which they were accepted, a change of ballot also
+ * ends a run.
+ */
 function recordedEntries(entries: readonly (Entry & { readonly ballot?: Term })[]): RecordedEntries {
   const terms: { first: LogIndex; last: LogIndex; term: Term; ballot?: Term }[] = [];
   for (const { index, term, ballot } of entries) {

@@ -4,7 +4,7 @@ import { Passing } from '../passing.ts';
 import type { Outbox } from './outbox.ts';
 import type { Answer, ClientLink, MachineResult, Parcel, Request } from './ports.ts';
 
-/** The clients whose operations are under way here, and what they are told in the end. */
+/** Tracks the clients whose operations are in progress on this node, and sends their replies. */
 export class WaitingClients<P extends Parcel> {
   readonly #outbox: Outbox<P>;
   readonly #waiting = new Passing<OperationId, ClientLink>();
@@ -17,7 +17,7 @@ export class WaitingClients<P extends Parcel> {
     this.#waiting.set(operation, client);
   }
 
-  /** Entries were applied, with one result each. */
+  /** Replies to the clients of applied entries. `results` has one item per entry. */
   answerApplied(
     entries: readonly Entry[],
     results: readonly MachineResult[],
@@ -39,7 +39,10 @@ export class WaitingClients<P extends Parcel> {
     }
   }
 
-  /** The replica refused an operation, or cannot say what becomes of it. @returns whether it was one of these */
+  /**
+   * Forwards the replica's reply for a rejected or uncertain operation. Returns false if no client is waiting
+   * for that operation here.
+   */
   answerReply(reply: Reply, step: number, cause: EventId | undefined): boolean {
     const { id: operation, reason } = reply;
     if (this.#waiting.get(operation) === undefined) return false;
@@ -51,7 +54,7 @@ export class WaitingClients<P extends Parcel> {
     return true;
   }
 
-  /** Operations that other nodes' clients wait for are none of ours. */
+  /** Sends a reply, unless the operation's client is connected to another node. */
   #answer(answer: Answer, step: number, cause: EventId | undefined): void {
     const client = this.#waiting.get(answer.operation);
     if (client === undefined) return;

@@ -8,7 +8,10 @@ interface Confirmed {
   readonly atIndex: LogIndex;
 }
 
-/** Reads that want no entry of their own: they wait until the replica lets them be served, then until the state is recent enough. */
+/**
+ * Tracks reads that do not go through the log. Each waits for the replica to confirm it, and then for the
+ * state machine to catch up.
+ */
 export class WaitingReads<P extends Parcel> {
   readonly #outbox: Outbox<P>;
   readonly #machine: Machine;
@@ -24,12 +27,12 @@ export class WaitingReads<P extends Parcel> {
     this.#asked.set(request.operation, request);
   }
 
-  /** Answers from the state as it stands here, and says that it is stale. */
+  /** Serves a read from the current local state and labels it as stale. */
   answerStale(request: Request, step: number, cause: EventId): void {
     this.#answer(request, step, cause, `stale read at applied index ${this.#machine.applied}`);
   }
 
-  /** The replica confirmed that the state of `atIndex` is recent enough. */
+  /** Called when the replica confirms that the read may be served at `atIndex`. */
   serve(id: ReadId, atIndex: LogIndex, step: number, cause: EventId | undefined): void {
     const request = this.#asked.get(id);
     if (request === undefined) return;
@@ -38,7 +41,7 @@ export class WaitingReads<P extends Parcel> {
     else this.#confirmed.push({ request, atIndex });
   }
 
-  /** The state machine has come to `applied`. */
+  /** Serves the confirmed reads that were waiting for an index up to `applied`. */
   answerUpTo(applied: LogIndex, step: number, cause: EventId): void {
     if (this.#confirmed.length === 0) return;
     const waiting: Confirmed[] = [];
@@ -49,7 +52,7 @@ export class WaitingReads<P extends Parcel> {
     this.#confirmed = waiting;
   }
 
-  /** The replica refused a read. */
+  /** Forwards the replica's rejection of a read. */
   answerReply(reply: Reply, step: number, cause: EventId | undefined): void {
     const { id, reason } = reply;
     const request = this.#asked.get(id);

@@ -1,7 +1,7 @@
 import type { ChainHash, Entry, LogIndex, Message, Persist, PersistId } from '../../consensus/replica.ts';
 import type { EventId } from '../../trace/model/events.ts';
 
-/** A message that waits for every write asked for before it. */
+/** A message that waits for all writes requested before it. */
 export interface HeldBack {
   readonly message: Message;
   readonly step: number;
@@ -9,14 +9,14 @@ export interface HeldBack {
 }
 
 /**
- * What changes the state machine and waits likewise, so that the state on disk is never ahead of the log on disk: committed
- * entries, or a snapshot to be restored.
+ * A state machine change that waits for all earlier writes, so that the stored state is never ahead of the
+ * stored log. It is either committed entries or a snapshot restore.
  */
 export type HeldChange =
   | {
       readonly kind: 'apply';
       readonly entries: readonly Entry[];
-      /** Chain hash of the log at the last of them. */
+      /** The chain hash of the log at the last entry. */
       readonly hash: ChainHash;
       readonly cause: EventId | undefined;
     }
@@ -26,17 +26,20 @@ export interface Batch {
   readonly persists: readonly Persist[];
   readonly ids: readonly PersistId[];
   readonly rows: number;
-  /** The cause of the step that asked for the first of them. */
+  /** The cause of the step that requested the first write. */
   readonly cause: EventId | undefined;
 }
 
-/** What waits until it can be held back no longer: `barrier` is the last write asked for before it. */
+/** An item that waits until write `barrier`, the last one requested before it, is durable. */
 interface Held<T> {
   readonly barrier: PersistId;
   readonly what: T;
 }
 
-/** Which writes are asked for, under way and durable, and what waits for them. */
+/**
+ * Tracks which writes are queued, in flight and durable, and the messages and state changes that wait for
+ * them.
+ */
 export class Writes {
   #queued: Persist[] = [];
   #cause: EventId | undefined;
@@ -61,15 +64,15 @@ export class Writes {
   }
 
   /**
-   * Whether something can be done now: nothing is being written, and something waits for that or for its own write.
-   * `changes`: the state machine takes some.
+   * True if no write is in flight and there is work to do. `changes` says whether the state machine currently
+   * accepts changes.
    */
   canGoOn(changes: boolean): boolean {
     if (this.#writing) return false;
     return this.#queued.length + this.#messages.length > 0 || (changes && this.#changes.length > 0);
   }
 
-  /** Everything asked for, to be written in one transaction; undefined if there is nothing, or a write is under way. */
+  /** Takes all queued writes as one batch. Returns undefined if there are none or a write is in flight. */
   begin(): Batch | undefined {
     if (this.#writing || this.#queued.length === 0) return undefined;
     const persists = this.#queued;
@@ -86,20 +89,20 @@ export class Writes {
     return { persists, ids, rows, cause };
   }
 
-  /** The write under way has become durable. */
+  /** Marks the batch in flight as durable. */
   completed({ ids }: Batch): void {
     this.#writing = false;
     this.#lastDurable = ids[ids.length - 1] ?? this.#lastDurable;
   }
 
-  /** The messages that wait for nothing any more, in order. */
+  /** Removes and returns the messages whose writes are durable, in order. */
   takeMessages(): readonly HeldBack[] {
     const free = this.#messages.filter(({ barrier }) => barrier <= this.#lastDurable);
     if (free.length > 0) this.#messages = this.#messages.filter(({ barrier }) => barrier > this.#lastDurable);
     return free.map(({ what }) => what);
   }
 
-  /** The next change of the state machine, if it waits for nothing any more. */
+  /** Removes and returns the next state machine change, if its writes are durable. */
   takeChange(): HeldChange | undefined {
     const next = this.#changes[0];
     if (next === undefined || next.barrier > this.#lastDurable) return undefined;

@@ -1,6 +1,6 @@
 /**
- * What one Paxos node has on its disk, followed through its events: an acceptance or a promise counts once its write is complete. `persistence.ts`
- * of the protocol says what it writes when.
+ * Reconstructs the disk of one Paxos node from its events. An acceptance or promise counts once its write has
+ * completed. The protocol's `persistence.ts` defines what is written when.
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { ChainHash, LogIndex, Term } from '../../consensus/replica.ts';
@@ -8,45 +8,54 @@ import type { TermRun } from '../../consensus/status.ts';
 import type { EventKind, TraceEvent } from '../../trace/model/events.ts';
 import type { AcceptorFacts, RestoredNode, SlotPromise } from './restore-messages.ts';
 
-/** A value in its slot: the ballot in which it was first proposed names it, and the other one is that in which it was accepted. */
+/**
+ * The value in a slot. `term` is the ballot in which it was first proposed and identifies it, and `ballot` is
+ * the one in which it was accepted.
+ */
 export interface Held {
   readonly term: Term;
   readonly ballot: Term;
 }
 
 export interface Contents {
-  /** By slot. Those up to `start` are not on the disk any more, but it is still known what they held. */
+  /** Indexed by slot. Slots up to `start` have been compacted, but their values are still tracked here. */
   slots: (Held | undefined)[];
   start: LogIndex;
-  /** The row `chosen/0`; null while there is none. */
+  /** The value of row `chosen/0`, or null if it does not exist. */
   chosenTo: LogIndex | null;
   snapshot: { readonly index: LogIndex; readonly ballot: Term } | null;
-  /** By slot, where each has a promise of its own (basic Paxos); those of chosen slots are removed along with the next write of any slot. */
+  /**
+   * The per-slot promises of basic Paxos. Promises for chosen slots are deleted with the next write of any
+   * slot.
+   */
   promises: Map<LogIndex, Term>;
 }
 
 type Change = (contents: Contents) => void;
 type EventOf<Kind extends EventKind> = Extract<TraceEvent, { kind: Kind }>;
 
-/** The ballot of every snapshot, by `node/index`: whoever installs one takes over that of its teacher. */
+/**
+ * The ballot of every snapshot, keyed by `node/index`. A node that installs a snapshot inherits the sender's
+ * ballot.
+ */
 export type SnapshotBallots = Map<string, Term>;
 
 export class AcceptorDisk {
   readonly #ballots: SnapshotBallots;
   #disk: Contents = { slots: [], start: 0, chosenTo: null, snapshot: null, promises: new Map() };
-  /** As it will be once everything is written. */
+  /** The contents once all pending writes have completed. */
   #memory: Contents = copyOf(this.#disk);
   #asked: Change[] = [];
   #writing: Change[] = [];
-  /** Every slot up to here is known to be chosen, and the log has this hash there. */
+  /** The end of the chosen prefix and the chain hash there. */
   #chosen: { index: LogIndex; hash: ChainHash } = { index: 0, hash: 0 };
-  /** In which a slot was written last. */
+  /** The step in which a slot was last written. */
   #step = -1;
   readonly #promisesBySlot: boolean;
-  /** The highest of all. */
+  /** The highest durable promise. */
   promise: Term = 0;
 
-  /** @param written what it began with, in a run that was forked */
+  /** @param written The node's initial state, if the run is itself a fork. */
   constructor(ballots: SnapshotBallots, promisesBySlot: boolean, written?: RestoredNode) {
     this.#ballots = ballots;
     this.#promisesBySlot = promisesBySlot;
@@ -81,18 +90,18 @@ export class AcceptorDisk {
     return this.#promisesBySlot ? { ...facts, promises: promisesOf(this.#disk) } : facts;
   }
 
-  /** Slots that it had decided to write and that are not on the disk. */
+  /** The slots that the node has accepted but not yet written to disk. */
   get unwritten(): LogIndex[] {
     const { slots, start } = this.#memory;
     return [...slots.keys()].filter((slot) => slot > start && slots[slot] !== this.#disk.slots[slot]);
   }
 
-  /** Promises for single slots that it had decided to write and that are not on the disk. */
+  /** The per-slot promises that the node has made but not yet written to disk. */
   get unwrittenPromises(): SlotPromise[] {
     return promisesOf(this.#memory).filter(({ slot, ballot }) => this.#disk.promises.get(slot) !== ballot);
   }
 
-  /** The value that it holds in the slot, or held before it was compacted. */
+  /** Returns the ballot that identifies the value in a slot, even if the slot has been compacted. */
   termAt(slot: LogIndex): Term | undefined {
     return this.#memory.slots[slot]?.term;
   }
@@ -109,7 +118,7 @@ export class AcceptorDisk {
         if (event.stage === 'begun') this.#promise(event.slot, event.ballot);
         break;
       case 'accept':
-        // Accepting is promising; of a run of slots each was accepted in the same ballot.
+        // An acceptance implies a promise. All slots in the run were accepted in the same ballot.
         for (let slot = event.first; slot <= event.last; slot++) this.#promise(slot, event.ballot);
         this.#hold(event);
         break;
@@ -139,11 +148,14 @@ export class AcceptorDisk {
     }
   }
 
-  /** The last life may have ended while it wrote: what this one finds tells whether that came to the disk. */
+  /**
+   * Handles a node start. The previous incarnation may have died during a write, and what this one found
+   * shows whether the write reached the disk.
+   */
   #start(event: EventOf<'node-started'>): void {
     const written = copyOf(this.#disk);
     for (const change of this.#writing) change(written);
-    // Where the log does not tell, the write counts: whoever has promised more than it remembers does no harm.
+    // If the log matches both cases, assume that the write completed. Keeping an extra promise is safe.
     const found = [written, this.#disk].find((contents) => isAsFound(contents, event));
     this.#disk =
       found ?? asFound(this.#disk, event, this.#ballots.get(`${event.source}/${event.snapshot?.index ?? 0}`));
@@ -165,7 +177,7 @@ export class AcceptorDisk {
     const fresh: LogIndex[] = [];
     for (let slot = first; slot <= last; slot++) {
       const known = this.#memory.slots[slot];
-      // It may have learned that a value is chosen that it holds already: then nothing is written.
+      // Nothing is written if the node only learned that a value it already has is chosen.
       if (known?.term !== term || known.ballot !== ballot) fresh.push(slot);
     }
     if (fresh.length === 0) return;
@@ -176,7 +188,7 @@ export class AcceptorDisk {
     this.#tellChosen();
   }
 
-  /** Goes to the disk along with slots, and never for its own sake. */
+  /** Updates the end of the chosen prefix, which is written only together with slots. */
   #tellChosen(): void {
     const { index } = this.#chosen;
     this.#change((contents) => {
@@ -200,7 +212,7 @@ export class AcceptorDisk {
     this.#change((contents) => {
       contents.snapshot = { index, ballot };
       contents.start = index;
-      // Others may have been chosen than it held.
+      // The chosen values may differ from the ones that this node had.
       for (let slot = known + 1; slot <= index && slot < contents.slots.length; slot++)
         contents.slots[slot] = undefined;
     });
@@ -252,21 +264,25 @@ function isAsFound(contents: Contents, { log, snapshot, term }: EventOf<'node-st
   );
 }
 
-/** For a disk that lost what it had reported as written, or was replaced. At least what it had applied is chosen. */
+/**
+ * Rebuilds the contents from what a node found at startup, for a disk that lost acknowledged writes or was
+ * replaced. Applied slots are known to be chosen.
+ */
 function asFound(
   { slots, promises }: Contents,
   { log, snapshot, applied, term }: EventOf<'node-started'>,
   ballot: Term | undefined,
 ): Contents {
   const index = snapshot?.index ?? 0;
-  // No hole lies among the slots that a snapshot covers.
+  // The slots covered by a snapshot have no gaps.
   const start = Math.min(index, (log[0]?.first ?? Infinity) - 1);
   return {
     slots: slotsOf(log, slots.slice(0, start + 1)),
     start,
     chosenTo: applied === 0 ? null : applied,
     snapshot: snapshot === undefined ? null : { index, ballot: ballot ?? snapshot.term },
-    // None is above the highest; of those below it nobody knows which were lost, and it keeps them.
+    // Drop promises above the highest one found. Keep the rest, because it is unknown which of them were
+    // lost.
     promises: new Map([...promises].filter(([, promised]) => promised <= term)),
   };
 }

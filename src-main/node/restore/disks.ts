@@ -1,4 +1,4 @@
-/** How the disks of each protocol's nodes are made from a trace. */
+/** Selects how each protocol's disks are reconstructed from a trace. */
 import type { ProtocolId } from '../../consensus/protocols.ts';
 import type { NodeId } from '../../consensus/replica.ts';
 import type { EventKind, Nanoseconds } from '../../trace/model/events.ts';
@@ -12,7 +12,7 @@ import type { RestoredNode } from './restore-messages.ts';
 type ReadDisks = (
   trace: SqliteDatabase,
   atNs: Nanoseconds,
-  /** What nodes began with in a run that was forked itself. */
+  /** The nodes' initial states, if the run is itself a fork. */
   written: ReadonlyMap<NodeId, RestoredNode>,
 ) => DisksAtMoment;
 

@@ -1,19 +1,21 @@
-/** The entries of all logs, each once, as the trace of the new run tells of them. */
+/**
+ * Builds the `inherited` events of a forked run, which list every entry of the restored logs exactly once.
+ */
 import type { Entry } from '../../consensus/replica.ts';
 import type { KnownEntry } from '../../trace/entry-tree.ts';
 import type { NodeAtMoment } from './node-at-moment.ts';
 import type { Inherited } from './restore-messages.ts';
 
-/** One event holds no more. */
+/** The size limits of one event. */
 const ENTRIES_MAX = 500;
 const CHARACTERS_MAX = 262_144;
 
 type Logs = readonly (readonly KnownEntry[])[];
 
 /**
- * In the order of their indexes, so that each is known when the ones behind it come.
+ * Returns the `inherited` events in index order, so that each entry follows its predecessors.
  *
- * @param committed what the cluster had committed, which no node need know as far
+ * @param committed The cluster's committed entries, which may extend beyond what any node knows.
  */
 export function inheritedEntries(
   nodes: readonly NodeAtMoment[],
@@ -27,7 +29,7 @@ export function inheritedEntries(
 function settledRuns(logs: Logs): KnownEntry[][] {
   const known = new Set<number>();
   return logs.flatMap((log) =>
-    // The chain hash names an entry and all that stand before it.
+    // The chain hash identifies an entry together with all earlier entries.
     runsOf(log, ({ hash }) => {
       if (known.has(hash)) return false;
       known.add(hash);
@@ -36,7 +38,7 @@ function settledRuns(logs: Logs): KnownEntry[][] {
   );
 }
 
-/** Slot and ballot name a value of which nobody knew whether it was chosen. */
+/** Returns the values that were not known to be chosen. Each is identified by its slot and ballot. */
 function openRuns(nodes: readonly NodeAtMoment[], logs: Logs): Entry[][] {
   const known = new Set<string>();
   return nodes.flatMap(({ open }) =>
@@ -49,7 +51,9 @@ function openRuns(nodes: readonly NodeAtMoment[], logs: Logs): Entry[][] {
   );
 }
 
-/** The entries that are `fresh`, in runs of one term that one event can hold. */
+/**
+ * Groups the entries selected by `fresh` into consecutive runs of one term, each small enough for one event.
+ */
 function runsOf<E extends Entry>(entries: readonly E[], fresh: (entry: E) => boolean): E[][] {
   const runs: E[][] = [];
   let run: E[] = [];

@@ -1,4 +1,4 @@
-/** What was there at a moment and no disk can bring back, in sentences for the user. */
+/** Describes, for the user, the state that existed at the fork point and cannot be restored from disk. */
 import type { NodeId } from '../../consensus/replica.ts';
 import { countHeld } from '../../trace/model/held.ts';
 import type { ProtocolWords } from '../../trace/model/protocol-words.ts';
@@ -7,7 +7,7 @@ import type { ClusterState, NodeState } from '../../trace/model/state.ts';
 import type { TraceConnection } from '../../trace/reader/connection.ts';
 import type { NodeAtMoment } from './node-at-moment.ts';
 
-/** A fork restores these: nodes that were down stay down, and paused ones are paused. */
+/** The faults that a fork preserves: nodes that were down stay down, and paused nodes stay paused. */
 const RESTORED_FAULTS: ReadonlySet<string> = new Set(['kill', 'stop', 'crash', 'pause']);
 
 export function lossesOf(
@@ -46,7 +46,7 @@ function messages(trace: TraceConnection, { atNs, nodes }: ClusterState): string
   return lines;
 }
 
-/** Nobody waits longer for a message; older ones without an end were lost. */
+/** An undelivered message older than this counts as lost rather than in flight. */
 const LONG_NS = 60e9;
 
 function office(nodes: readonly NodeState[], leader: NodeId | null, words: ProtocolWords): string[] {
@@ -73,7 +73,7 @@ function office(nodes: readonly NodeState[], leader: NodeId | null, words: Proto
   return lines;
 }
 
-/** Where every node proposes, each in ballots of its own. */
+/** Describes the ballots in progress in basic Paxos, where every node proposes. */
 function ownBallots(nodes: readonly NodeState[], words: ProtocolWords): string[] {
   const open = nodes.flatMap(({ id, status, ownBallot }) =>
     status !== 'killed' && (ownBallot?.stage === 'begun' || ownBallot?.stage === 'proposed')

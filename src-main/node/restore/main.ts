@@ -1,9 +1,12 @@
-/** Entry of the process that restores disks from a trace. Before it answers it tells the entries that the logs hold. */
+/**
+ * The entry point of the process that restores disks from a trace. It sends the inherited log entries before
+ * its result.
+ */
 import { answerOnce } from '../../runtime/forked.ts';
 import type { FromRestorer, RestoreRequest } from './restore-messages.ts';
 import { restore } from './restore.ts';
 
-/** Events of one message. */
+/** The maximum number of events per message. */
 const EVENTS_MAX = 50;
 
 answerOnce<RestoreRequest, FromRestorer>(

@@ -1,34 +1,42 @@
-/** What a node's disk held at a moment, put together from what its trace says. */
+/** The contents of a node's disk at a point in time, reconstructed from the trace. */
 import type { Configuration, Entry, Row } from '../../consensus/replica.ts';
 import type { NodeState } from '../../trace/model/state.ts';
 import type { KnownEntry } from '../../trace/entry-tree.ts';
 import type { RestoredNode } from './restore-messages.ts';
 
-/** A node cannot be restored: the sentence says which, and why. */
+/** Thrown if a node cannot be restored. The message names the node and the reason. */
 export class NotRestorable extends Error {}
 
 export interface NodeAtMoment {
   readonly facts: RestoredNode;
   /**
-   * Entry i at place i − 1, each with its chain hash, compacted ones too: the whole log, or, where a log may have holes, what the node knew to be
-   * chosen.
+   * The log with chain hashes, including compacted entries, with entry i at position i − 1. For a log that
+   * may have gaps, this is only the chosen prefix.
    */
   readonly log: readonly KnownEntry[];
-  /** Values that it holds and that `log` lacks. */
+  /** The values that the node has accepted but that are not in `log`. */
   readonly open: readonly Entry[];
-  /** What its log store holds. */
+  /** Returns the rows for the node's log store. */
   rows(): Row[];
 }
 
-/** The disks of a run's nodes at a moment. Each protocol has rows of its own. */
+/** The disks of a run's nodes at a point in time. Each protocol has its own implementation. */
 export interface DisksAtMoment {
-  /** @throws NotRestorable when the trace does not hold what the node held */
+  /**
+   * Reconstructs a node's disk.
+   *
+   * @throws NotRestorable if the trace lacks data that the node had.
+   */
   of(node: NodeState, configuration: Configuration): NodeAtMoment;
-  /** One that the run, a forked one, began with and never started: its disk is still as it was written then. @throws NotRestorable likewise */
+  /**
+   * Returns the unchanged initial disk of a node that a forked run never started.
+   *
+   * @throws NotRestorable if the trace lacks data that the node had.
+   */
   asWritten(facts: RestoredNode): NodeAtMoment;
-  /** What becomes of writes that these nodes had not reported durable, in sentences for the user. */
+  /** Describes, for the user, what happens to writes that these nodes had not reported as durable. */
   writesUnderWay(nodes: readonly NodeState[]): string[];
-  /** The committed entries up to this one, as far as the trace holds them. */
+  /** Returns the committed entries up to the given one, as far as the trace has them. */
   committedTo(committed: { readonly index: number; readonly hash: number }): readonly KnownEntry[];
 }
 
@@ -42,14 +50,22 @@ export const STATUS_RESTORED: Readonly<Record<NodeState['status'], RestoredNode[
   failed: 'down',
 };
 
-/** @param what the entry or value that is missing, as in `slot 7` */
+/**
+ * Creates the error for a log entry that the trace does not contain.
+ *
+ * @param what The missing entry or value, such as `slot 7`.
+ */
 export function lacking(id: string, what: string): NotRestorable {
   return new NotRestorable(
     `${id} cannot be restored: the trace does not hold what ${what} in its log says, or what stands before it. It has a gap, was redacted, or comes from another system; fork the trace that was recorded here, or at an earlier moment.`,
   );
 }
 
-/** The id of the disk that the node had. @throws NotRestorable when nobody said */
+/**
+ * Returns the id of the node's disk.
+ *
+ * @throws NotRestorable if the trace does not record it.
+ */
 export function diskOf({ id, storageId }: NodeState): string {
   if (storageId !== null) return storageId;
   throw new NotRestorable(`${id} cannot be restored: the trace does not say which disk it had.`);

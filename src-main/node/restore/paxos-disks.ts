@@ -1,6 +1,7 @@
 /**
- * The disks of Paxos' nodes from a trace. What a slot holds is told by whoever proposed the value first; slot and ballot name it. Nothing counts that
- * was not durable at the moment: nobody was told of it.
+ * Reconstructs the disks of Paxos nodes from a trace. A value is identified by its slot and ballot, and its
+ * content is recorded by the node that first proposed it. Writes that were not yet durable are discarded,
+ * because they were never acknowledged.
  */
 import { chainHash, EMPTY_LOG_HASH } from '../../consensus/chain-hash.ts';
 import { proposerOf } from '../../consensus/paxos/ballots.ts';
@@ -27,29 +28,32 @@ export const PAXOS_DISK_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
   'persist-completed',
 ]);
 
-/** Where a promise holds for one slot, these tell of it. */
+/** The event kinds needed for basic Paxos, including those that record per-slot promises. */
 export const BASIC_PAXOS_DISK_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
   ...PAXOS_DISK_KINDS,
   'vote',
   'ballot',
 ]);
 
-/** To be fed every event of those kinds up to the moment. */
+/** The disks of all Paxos nodes. Feed it every event of the kinds above, up to the fork point. */
 export class PaxosDisks implements DisksAtMoment {
   readonly #disks = new Map<NodeId, AcceptorDisk>();
   readonly #ballots: SnapshotBallots = new Map();
-  /** By slot: every value that was proposed for it. */
+  /** All values proposed for each slot. */
   readonly #values: (readonly Entry[] | undefined)[] = [];
-  /** By slot: the ballot that names the chosen value. */
+  /** For each slot, the ballot that identifies the chosen value. */
   readonly #chosen: Term[] = [];
-  /** What was chosen, as the first node had it that was asked for: nodes share it as far as they agree. */
+  /**
+   * The chosen entries of the first node that was reconstructed. Other nodes share them as far as their logs
+   * agree.
+   */
   readonly #chain: KnownEntry[] = [];
 
   readonly #promisesBySlot: boolean;
 
   /**
-   * @param written what nodes began with in a run that was forked itself
-   * @param promisesBySlot as in basic Paxos; else one promise holds for the whole log
+   * @param written The nodes' initial states, if the run is itself a fork.
+   * @param promisesBySlot True for basic Paxos. Otherwise, one promise covers the whole log.
    */
   constructor(written: ReadonlyMap<NodeId, RestoredNode>, promisesBySlot = false) {
     this.#promisesBySlot = promisesBySlot;
@@ -72,7 +76,7 @@ export class PaxosDisks implements DisksAtMoment {
     const { id, status, role, commit } = node;
     const disk = this.#diskOf(id);
     const { slots, start, snapshot } = disk.contents;
-    // Whatever it had applied, its snapshot holds.
+    // A snapshot counts as applied, even if the node had not restored it yet.
     const applied = Math.max(node.applied, snapshot?.index ?? 0);
     const log = this.#logOf(id, disk, applied);
     const facts: RestoredNode = {
@@ -159,7 +163,7 @@ export class PaxosDisks implements DisksAtMoment {
     };
   }
 
-  /** What the node knew to be chosen, held against the chain hash that it recorded. */
+  /** Returns the node's chosen prefix, verified against the chain hash that it recorded. */
   #logOf(id: NodeId, disk: AcceptorDisk, applied: LogIndex): readonly KnownEntry[] {
     const { chosen, contents } = disk;
     const to = Math.max(chosen.index, applied, contents.chosenTo ?? 0);
@@ -195,7 +199,7 @@ export class PaxosDisks implements DisksAtMoment {
   }
 }
 
-/** As `consensus/paxos/persistence.ts` describes them, and `consensus/basic-paxos/promises.ts`. */
+/** Builds the rows described in `consensus/paxos/persistence.ts` and `consensus/basic-paxos/promises.ts`. */
 function rowsOf(
   { term, votedFor, compacted, snapshot, configuration, acceptor }: RestoredNode,
   log: readonly KnownEntry[],
