@@ -125,7 +125,7 @@ export class LinkDoor {
     held: Held,
     how: ReleaseHow,
     cause: EventId | undefined,
-    whyDropped = `dropped by hand while held (${held.fault})`,
+    whyDropped = `dropped manually while held (${held.fault})`,
   ): boolean {
     if (!this.#held.includes(held)) return false;
     if (how !== 'twice') this.#held = this.#held.filter((other) => other !== held);

@@ -10,5 +10,5 @@ import { deathPointsOf } from './death-places.ts';
 export function missesPoint(protocol: ProtocolId, fault: object | undefined): string | undefined {
   const { point } = (fault ?? {}) as { readonly point?: DeathPoint | undefined };
   if (point === undefined || deathPointsOf(protocol).includes(point)) return undefined;
-  return `a node of ${protocolName(protocol)} never comes to the point ${point}`;
+  return `a ${protocolName(protocol)} node never reaches the crash point ${point}`;
 }

@@ -13,7 +13,7 @@ export function persists(is: (persist: Persist, context: PointContext) => boolea
   return (seam, context) => 'batch' in seam && seam.batch.some((persist) => is(persist, context));
 }
 
-export function message(is: (message: Message) => boolean): Place['is'] {
+export function matchMessage(is: (message: Message) => boolean): Place['is'] {
   return (seam) => 'message' in seam && is(seam.message);
 }
 

@@ -76,7 +76,7 @@ function runsOf<E extends Entry>(entries: readonly E[], fresh: (entry: E) => boo
 function eventOf(run: readonly (Entry & { readonly hash?: number })[]): Inherited {
   const [first] = run;
   const last = run[run.length - 1];
-  if (first === undefined || last === undefined) throw new Error('no run of entries is empty');
+  if (first === undefined || last === undefined) throw new Error('a run of entries must not be empty');
   return {
     kind: 'inherited',
     first: first.index,

@@ -22,7 +22,7 @@ export function lossesOf(
   return [
     ...messages(trace, state),
     ...office(nodes, leader, words),
-    'All timers begin anew: how long each still had to run is not restored, nor is what clocks were apart.',
+    'All timers restart. Their remaining time and any clock skew are not restored.',
     ...operations(trace, state, words),
     ...commitIndexes(nodes, restored, words),
     ...faults(state),
@@ -41,7 +41,7 @@ function messages(trace: TraceConnection, { atNs, nodes }: ClusterState): string
   const lines: string[] = [];
   if (underWay > 0)
     lines.push(
-      `${counted(underWay, 'message')} that ${were(underWay)} under way ${underWay === 1 ? 'is' : 'are'} lost${held > 0 ? `, the ${held} that doors held among them` : ''}.`,
+      `${counted(underWay, 'message')} in flight ${underWay === 1 ? 'is' : 'are'} lost${held > 0 ? `, including ${held} that ${were(held)} held` : ''}.`,
     );
   return lines;
 }
@@ -53,23 +53,24 @@ function office(nodes: readonly NodeState[], leader: NodeId | null, words: Proto
   if (!words.isLed) return ownBallots(nodes, words);
   const node = nodes.find(({ id }) => id === leader);
   const lines: string[] = [];
-  if (node === undefined) lines.push('Nobody led, so nobody is asked to stand for election first.');
+  if (node === undefined) lines.push('There was no leader, so no node is asked to start the first election.');
   else
     lines.push(
-      `${node.id} led ${words.named(node.term)}. An office is not on disk: it is a follower again, and ${words.standsAgain(node.term)}; what it knew of the others' logs it finds out anew.`,
+      `${node.id} was the leader of ${words.named(node.term)}. Leadership is not stored on disk, so it restarts as a follower. It ${words.standsAgain(node.term)}. It has to rediscover the state of the other logs.`,
     );
   const candidates = nodes.filter(
     ({ role, status }) => status !== 'killed' && (role === 'candidate' || role === 'pre-candidate'),
   );
   if (candidates.length > 0)
     lines.push(
-      `${names(candidates)} ${words.stood}; the ${words.votes} that were counted do not count any more.`,
+      `${names(candidates)} had ${words.stood}. The ${words.votes} received so far no longer count.`,
     );
-  if (node?.lease) lines.push(`The lease of ${node.id} is gone.`);
-  if (node?.transfer) lines.push(`${node.id} was handing over to ${node.transfer.to}; that does not go on.`);
+  if (node?.lease) lines.push(`${node.id} loses its lease.`);
+  if (node?.transfer)
+    lines.push(`The leadership transfer from ${node.id} to ${node.transfer.to} is cancelled.`);
   const incoming = nodes.filter((one) => one.incoming !== null);
   if (incoming.length > 0)
-    lines.push(`The snapshot that was coming in at ${names(incoming)} is sent again from its beginning.`);
+    lines.push(`The snapshot transfer to ${names(incoming)} restarts from the beginning.`);
   return lines;
 }
 
@@ -82,7 +83,7 @@ function ownBallots(nodes: readonly NodeState[], words: ProtocolWords): string[]
   );
   if (open.length === 0) return [];
   return [
-    `Ballots under way are over: ${open.join(', ')}. What was accepted in them stands on the disks, and whoever proposes there next finds it.`,
+    `Ballots in progress are abandoned: ${open.join(', ')}. Values accepted in them remain on disk, where the next proposer for each slot can find them.`,
   ];
 }
 
@@ -95,7 +96,7 @@ function operations(trace: TraceConnection, { atNs }: ClusterState, { committed 
     .get(atNs, atNs) as number;
   if (open === 0) return [];
   return [
-    `${counted(open, 'client operation')} ${were(open)} under way: nobody waits for ${open === 1 ? 'its answer' : 'their answers'} any more, and what of ${open === 1 ? 'it' : 'them'} stands in a log may still be ${committed}.`,
+    `${counted(open, 'client operation')} ${were(open)} in flight. No client is waiting for ${open === 1 ? 'it' : 'them'} any more, but an operation that is already in a log may still be ${committed}.`,
   ];
 }
 
@@ -109,9 +110,9 @@ function commitIndexes(
   );
   const ahead = nodes.filter(({ id, commit }) => commit > (begunWith.get(id) ?? 0));
   if (ahead.length === 0) return [];
-  const hear = ahead.length === 1 ? 'it hears' : 'they hear';
+  const hear = ahead.length === 1 ? 'It learns' : 'They learn';
   return [
-    `Not all that ${names(ahead)} knew to be ${committed} is on disk as such: ${hear} of the rest from ${isLed ? 'the next leader' : 'others who know it, or with the next command'}.`,
+    `${names(ahead)} had not saved to disk that some entries were ${committed}. ${hear} this again from ${isLed ? 'the next leader' : 'other nodes, or with the next command'}.`,
   ];
 }
 
@@ -119,7 +120,7 @@ function faults({ faults: acting }: ClusterState): string[] {
   const others = acting.filter(({ type }) => !RESTORED_FAULTS.has(type));
   if (others.length === 0) return [];
   const what = others.map(({ type, targets }) => `${type} on ${targets.join(', ')}`);
-  return [`Faults that acted are over: ${what.join('; ')}. Begin them anew if they are to go on.`];
+  return [`Active faults are not restored: ${what.join('; ')}. Inject them again if you need them.`];
 }
 
 function removed({ nodes }: ClusterState, kept: ReadonlySet<NodeId>): string[] {

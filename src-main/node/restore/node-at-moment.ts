@@ -57,7 +57,7 @@ export const STATUS_RESTORED: Readonly<Record<NodeState['status'], RestoredNode[
  */
 export function lacking(id: string, what: string): NotRestorable {
   return new NotRestorable(
-    `${id} cannot be restored: the trace does not hold what ${what} in its log says, or what stands before it. It has a gap, was redacted, or comes from another system; fork the trace that was recorded here, or at an earlier moment.`,
+    `${id} cannot be restored: the trace does not contain ${what} of its log, or the entries before it. The trace has a gap, was redacted, or comes from another system. Fork the original trace, or choose an earlier time.`,
   );
 }
 
@@ -68,5 +68,5 @@ export function lacking(id: string, what: string): NotRestorable {
  */
 export function diskOf({ id, storageId }: NodeState): string {
   if (storageId !== null) return storageId;
-  throw new NotRestorable(`${id} cannot be restored: the trace does not say which disk it had.`);
+  throw new NotRestorable(`${id} cannot be restored: the trace does not record which disk it had.`);
 }

@@ -112,19 +112,21 @@ export class PaxosDisks implements DisksAtMoment {
     const lost = nodes.flatMap(({ id, term }) => {
       const { unwritten, unwrittenPromises, promise } = this.#diskOf(id);
       const promised = unwrittenPromises.map(
-        ({ slot, ballot }) => `the promise of ${PAXOS_WORDS.named(ballot)} for slot ${slot} by ${id}`,
+        ({ slot, ballot }) => `${id}'s promise of ${PAXOS_WORDS.named(ballot)} for slot ${slot}`,
       );
       if (!this.#promisesBySlot && term > promise)
-        promised.push(`the promise of ${PAXOS_WORDS.named(term)} by ${id}`);
+        promised.push(`${id}'s promise of ${PAXOS_WORDS.named(term)}`);
       return [
         ...(unwritten.length === 0
           ? []
-          : [`what ${id} accepted in ${unwritten.length === 1 ? 'slot' : 'slots'} ${rangesText(unwritten)}`]),
+          : [`${id}'s acceptance of ${unwritten.length === 1 ? 'slot' : 'slots'} ${rangesText(unwritten)}`]),
         ...promised,
       ];
     });
     if (lost.length === 0) return [];
-    return [`Writes under way are lost, and nobody had been told of them: ${lost.join(', ')}.`];
+    return [
+      `These writes were in flight and had not been acknowledged, so they are lost: ${lost.join(', ')}.`,
+    ];
   }
 
   #choose(first: LogIndex, last: LogIndex, termAt: (slot: LogIndex) => Term | undefined): void {
