@@ -5,7 +5,15 @@
 import { proposerOf } from '../../consensus/paxos/ballots.ts';
 import type { Message, Row, Term } from '../../consensus/replica.ts';
 import type { Places, PointContext } from './death-places.ts';
-import { isCandidacy, isEntry, isLeadersMark, isOwnMark, isVote, message, rows } from './places-of-rows.ts';
+import {
+  isCandidacy,
+  isEntry,
+  isLeadersMark,
+  isOwnMark,
+  isVote,
+  matchMessage,
+  rows,
+} from './places-of-rows.ts';
 
 /**
  * The Multi-Paxos crash points. There are none for truncation or configuration changes, which Paxos does not
@@ -16,17 +24,17 @@ export const PAXOS_PLACES: Places = {
   'vote-before-write': { at: 'write-begin', is: rows(isVote) },
   'vote-in-write': { at: 'write-open', is: rows(isVote) },
   'vote-after-write': { at: 'write-durable', is: rows(isVote) },
-  'vote-before-reply': { at: 'send', is: message(isOfType('Promise')) },
-  'vote-after-reply': { at: 'sent', is: message(isOfType('Promise')) },
+  'vote-before-reply': { at: 'send', is: matchMessage(isOfType('Promise')) },
+  'vote-after-reply': { at: 'sent', is: matchMessage(isOfType('Promise')) },
   'candidacy-before-write': { at: 'write-begin', is: rows(isCandidacy) },
   'candidacy-after-write': { at: 'write-durable', is: rows(isCandidacy) },
   'append-before-write': { at: 'write-begin', is: rows(isEntry) },
   'append-in-write': { at: 'write-open', is: rows(isEntry) },
   'append-after-write': { at: 'write-durable', is: rows(isEntry) },
-  'append-before-reply': { at: 'send', is: message(isOfType('Accepted')) },
-  'append-after-reply': { at: 'sent', is: message(isOfType('Accepted')) },
-  'replicate-before-send': { at: 'send', is: message(isOfType('Accept')) },
-  'replicate-after-send': { at: 'sent', is: message(isOfType('Accept')) },
+  'append-before-reply': { at: 'send', is: matchMessage(isOfType('Accepted')) },
+  'append-after-reply': { at: 'sent', is: matchMessage(isOfType('Accepted')) },
+  'replicate-before-send': { at: 'send', is: matchMessage(isOfType('Accept')) },
+  'replicate-after-send': { at: 'sent', is: matchMessage(isOfType('Accept')) },
   'commit-before-apply': { at: 'apply' },
   'apply-in-write': { at: 'store-open' },
   'apply-after-write': { at: 'store-done' },
