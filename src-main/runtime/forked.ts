@@ -1,29 +1,35 @@
-/** A process that the lab has forked, from within: it speaks to the lab and never outlives it. */
+/**
+ * Support for processes that the lab forks. Such a process sends messages to the lab and never outlives it.
+ */
 import module from 'node:module';
 import { reasonOf } from './reason.ts';
 
 export interface ToLab<Message> {
-  /** Silently does nothing once the lab is gone. `then` runs when the message is on its way. */
+  /**
+   * Sends a message, or silently does nothing if the lab has exited. `then` runs once the message is sent.
+   */
   say(message: Message, then?: () => void): void;
-  /** Says it as its last word. */
+  /** Sends a final message and exits. */
   leave(message: Message, code?: 0 | 1): void;
 }
 
 /**
- * To be called once, at the start of the process. It ends with the lab, however that died.
+ * Connects this process to the lab. Call it once at startup. The process exits when the lab does, for any
+ * reason.
  *
- * @param gone to finish quickly: the process ends when it returns
+ * @param gone Called before the process exits. It must finish quickly.
  */
 export function forkedByLab<Message extends { readonly kind: string }>(
   gone: () => void = () => undefined,
 ): ToLab<Message> {
-  // Node keeps what it has compiled only when a process exits, and readers are always killed. Electron 33 has no such cache.
+  // Node.js saves its compile cache only on exit, and reader processes are always killed. Electron 33 has no
+  // such cache.
   module.flushCompileCache?.();
   const say: ToLab<Message>['say'] = (message, then) => {
     if (process.connected && process.send !== undefined) process.send(message, () => then?.());
     else then?.();
   };
-  // Ctrl+C in a terminal reaches the whole group and is the lab's to handle.
+  // Ctrl+C in a terminal reaches the whole process group, and the lab handles it.
   process.on('SIGINT', () => undefined);
   process.on('disconnect', () => {
     gone();
@@ -32,7 +38,10 @@ export function forkedByLab<Message extends { readonly kind: string }>(
   return { say, leave: (message, code = 0) => say(message, () => process.exit(code)) };
 }
 
-/** One request, one answer, and the process leaves. What is thrown becomes the answer that `failed` makes of its reason. */
+/**
+ * Handles one request, sends the response and exits. If `answer` throws, `failed` converts the error to a
+ * response.
+ */
 export function answerOnce<Request, Message extends { readonly kind: string }>(
   answer: (request: Request, lab: ToLab<Message>) => Message | Promise<Message>,
   failed: (reason: string, error: unknown) => Message,

@@ -1,32 +1,41 @@
-/** Tells whether the process that a trace or a folder names is still at work, and not another one that was given its pid. */
+/**
+ * Checks whether the process named in a trace or a folder is still running, as opposed to another process
+ * that reuses its pid.
+ */
 import { readFileSync, readlinkSync } from 'node:fs';
 import { hostname } from 'node:os';
 
-/** What identifies this process beside its pid. */
+/** Returns a token that identifies this process together with its pid. */
 export function recorderToken(): string {
   return tokenOf(process.pid) ?? `host ${hostname()}`;
 }
 
-/** Whether the process with this pid is alive and the one that wrote the token. */
+/** True if the process with this pid is alive and is the one that wrote the token. */
 export function recorderAlive(pid: number | null, token: string | null): boolean {
   if (pid === null || token === null) return false;
   if (token.startsWith('host ')) return token === `host ${hostname()}` && answersSignals(pid);
   return tokenOf(pid) === token;
 }
 
-/** What tells this process from all others that ever shared a folder with it, in digits and dots. */
+/**
+ * Returns an id of digits and dots that distinguishes this process from all others that ever shared a folder
+ * with it.
+ */
 export function ownName(): string {
   return [process.pid, pidSpace(), startOf(process.pid)].filter((part) => part !== undefined).join('.');
 }
 
-/** Whether the process of this name may be alive: nobody sees into another container. */
+/**
+ * True if the process with this id may still be running. A process in another container is assumed to be
+ * alive.
+ */
 export function mayLive(name: string): boolean {
   const [pid = '', space, start] = name.split('.');
   if (space === undefined || start === undefined) return answersSignals(Number(pid));
   return space !== pidSpace() || start === startOf(Number(pid));
 }
 
-/** In which pids are counted; the machine itself has the same one after each start. */
+/** Returns the id of the pid namespace. The host's own namespace has the same id after every boot. */
 function pidSpace(): string | undefined {
   try {
     return /\d+/.exec(readlinkSync('/proc/self/ns/pid'))?.[0];
@@ -35,7 +44,10 @@ function pidSpace(): string | undefined {
   }
 }
 
-/** Boot and start time; undefined where the system does not tell, and for a process that has ended. */
+/**
+ * Returns the boot id and start time of a process. Undefined if the system does not provide them or the
+ * process has exited.
+ */
 function tokenOf(pid: number): string | undefined {
   const start = startOf(pid);
   try {
@@ -46,11 +58,12 @@ function tokenOf(pid: number): string | undefined {
   }
 }
 
-/** In ticks since the machine's start. */
+/** Returns the start time of a process, in clock ticks since boot. */
 function startOf(pid: number): string | undefined {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, 'latin1');
-    // The command's name stands in parentheses and may hold anything; the fields behind it are counted from the state on.
+    // The command name is in parentheses and can contain any character, so count the fields after it,
+    // starting with the state.
     const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
     const [state] = fields;
     const startTicks = fields[19];
@@ -60,7 +73,7 @@ function startOf(pid: number): string | undefined {
   }
 }
 
-/** Whether there is a process with this pid, whichever it is. */
+/** True if any process has this pid. */
 export function answersSignals(pid: number): boolean {
   try {
     process.kill(pid, 0);

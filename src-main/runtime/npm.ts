@@ -1,6 +1,6 @@
 /**
- * Ends this process in order when the npm that started it was ended from outside. npm hands a signal to the shell between the two, which ends
- * without a word; killed at once, it hands on nothing.
+ * Shuts this process down gracefully when the npm process that started it is terminated. npm forwards a
+ * signal only to the intermediate shell, which exits silently. If npm is killed, it forwards nothing.
  */
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
@@ -8,7 +8,12 @@ import { answersSignals } from './liveness.ts';
 
 const LOOK_MS = 500;
 
-/** @param script the one of `package.json` that this process is; others inherit its name and do not end with it */
+/**
+ * Makes this process exit when npm does.
+ *
+ * @param script The `package.json` script that this process implements. Processes started by other scripts
+ *   are not affected.
+ */
 export function endWithNpm(script: string): void {
   if (process.env['npm_lifecycle_event'] !== script) return;
   const parent = process.ppid;
@@ -18,11 +23,14 @@ export function endWithNpm(script: string): void {
     clearInterval(timer);
     process.kill(process.pid, 'SIGTERM');
   }, LOOK_MS).unref();
-  // Not at once: most commands are done by then.
+  // Delay the lookup, because most commands finish before then.
   setTimeout(() => void npmBehind(parent).then((pid) => (npm = pid)), LOOK_MS / 2).unref();
 }
 
-/** The parent is npm, or a shell that was given the script. Where the system does not tell, only the parent is watched. */
+/**
+ * Finds the pid of npm, which is either the parent or the parent of the shell that runs the script. Falls
+ * back to the parent.
+ */
 async function npmBehind(parent: number): Promise<number> {
   try {
     const { stdout } = await promisify(execFile)('ps', ['-o', 'ppid=,args=', '-p', String(parent)]);

@@ -1,4 +1,4 @@
-/** What differs between operating systems for the processes of a cluster. */
+/** Operating system differences that affect the processes of a cluster. */
 
 /** Returns why a process cannot be paused on this system, as a clause, or undefined if it can. */
 export function pauseObstacle(platform: NodeJS.Platform = process.platform): string | undefined {

@@ -1,10 +1,10 @@
-/** Where the shipped files (`resources/`) are, in a checkout and in a packaged app. */
+/** Locates the bundled files (`resources/`), both in a checkout and in a packaged app. */
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 
 let found: string | undefined;
 
-/** Absolute path of `resources/`; the nearest one above this file that holds profiles. */
+/** Returns the absolute path of the nearest `resources/` folder above this file that contains profiles. */
 export function resourceFolder(): string {
   for (let folder = import.meta.dirname; found === undefined; folder = path.dirname(folder)) {
     const candidate = path.join(folder, 'resources');

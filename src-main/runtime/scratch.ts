@@ -1,6 +1,6 @@
 /**
- * What a process makes only for as long as it works. One that is killed cleans up nothing, so names say whose it is, and the next lab
- * removes what the dead have left.
+ * Temporary files and folders. A killed process cannot clean up, so each folder name identifies its owner,
+ * and the next lab removes the leftovers of dead processes.
  */
 import { randomBytes } from 'node:crypto';
 import {
@@ -23,10 +23,13 @@ export interface Scratch {
 }
 
 const NAME = /^quorum-lab-[a-z]+-([\d.]+)-[^-]+$/;
-/** In a folder of its own among the temporary ones: where else something lies. */
+/** The name of a file, in its own temporary folder, that points to files stored elsewhere. */
 const CLAIM = 'claim.json';
 
-/** A new folder; in `parent`, where that has the room or the speed that is needed. */
+/**
+ * Creates a scratch folder. Pass `parent` to use a location with more space or speed than the system's
+ * temporary folder.
+ */
 export function makeScratch(what: string, parent = tmpdir()): Scratch {
   if (parent === tmpdir()) {
     const folder = mkdtempSync(path.join(parent, `quorum-lab-${what}-${ownName()}-`));
@@ -50,10 +53,11 @@ export function makeScratch(what: string, parent = tmpdir()): Scratch {
 }
 
 /**
- * To be called before files are made that must not outlive this process unfinished.
+ * Registers files for cleanup in case this process dies before finishing them. Call it before creating the
+ * files.
  *
- * @param beginning of their paths; nobody else's file begins like that
- * @param whole the file that they are to become, where it is among them: once it is there nothing is removed
+ * @param beginning The path prefix of the files. No unrelated file may have this prefix.
+ * @param whole The finished file, if it has the same prefix. Once it exists, nothing is removed.
  */
 export function claimFiles(beginning: string, whole?: string): { release(): void } {
   let scratch: Scratch | undefined;
@@ -65,19 +69,24 @@ export function claimFiles(beginning: string, whole?: string): { release(): void
       JSON.stringify([beginning, ...(whole === undefined ? [] : [whole])].map((file) => path.resolve(file))),
     );
   } catch {
-    // Without room for a note the work goes on; only a kill would leave something behind.
+    // Continue without a claim. Files are left behind only if the process is killed.
     scratch?.remove();
   }
   return { release: () => scratch?.remove() };
 }
 
-/** What lies in a folder that this module made among the temporary ones. */
+/**
+ * True if the file is inside a scratch folder in the system's temporary folder, which is cleaned up anyway.
+ */
 function goesAnyway(file: string): boolean {
   const [outermost = ''] = path.relative(tmpdir(), path.resolve(file)).split(path.sep);
   return NAME.test(outermost);
 }
 
-/** Removes what processes left that have ended. What may belong to a living one stays, and what is another user's. */
+/**
+ * Removes the scratch files of processes that have exited. Files of possibly running processes and of other
+ * users are kept.
+ */
 export function removeAbandoned(): void {
   const folder = tmpdir();
   for (const name of readdirSync(folder)) {
@@ -90,18 +99,23 @@ export function removeAbandoned(): void {
       if (claimed !== undefined) removeBeginningWith(claimed);
       rmSync(left, { recursive: true, force: true });
     } catch {
-      // It cannot be removed now, or another lab was faster.
+      // The folder cannot be removed now, or another lab has already removed it.
     }
   }
 }
 
-/** Anybody may lay a folder among the temporary ones, and name files in it that are ours. */
+/**
+ * True if the current user owns the folder. Another user could otherwise plant a claim that names our files.
+ */
 function isOurs(folder: string): boolean {
   const found = lstatSync(folder);
   return found.isDirectory() && (process.getuid === undefined || found.uid === process.getuid());
 }
 
-/** What is to be removed. Nothing where the note is not whole: then its owner had made nothing yet. */
+/**
+ * Returns the claimed path prefix to remove. An incomplete claim gives undefined, because its owner had not
+ * created any files yet.
+ */
 function claimIn(folder: string): string | undefined {
   const file = path.join(folder, CLAIM);
   if (!existsSync(file)) return undefined;

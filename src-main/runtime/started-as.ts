@@ -1,8 +1,8 @@
-/** How somebody starts this Quorum Lab again: messages name the command that they can type. */
+/** Formats commands to match how this copy of Quorum Lab is started, so that users can type them as shown. */
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 
-/** Sources lie two folders below the top, and so do the files of a build; a package has no sources. */
+/** Both sources and build output are two folders below the project root. A package has no sources. */
 const hasSources = existsSync(path.resolve(import.meta.dirname, '../../src-main'));
 
 export function isCheckout(): boolean {
@@ -12,20 +12,20 @@ export function isCheckout(): boolean {
 const IN_CHECKOUT = 'npm run -s lab --';
 const INSTALLED = 'quorum-lab';
 
-/** `npm run -s lab -- run` or `quorum-lab run`. */
+/** Returns a command as the user would type it, such as `npm run -s lab -- run` or `quorum-lab run`. */
 export function commandText(command: string): string {
   return `${isCheckout() ? IN_CHECKOUT : INSTALLED} ${command}`;
 }
 
-/** `lab run` is how the pages write it for short: at the start of a piece of code, or of a line of it. */
+/** Matches the shorthand `lab` before a subcommand, at the start of inline code, a line or a table cell. */
 const SHORT = /(^|`|\| )lab (?=[a-z-]+\b)/gm;
 
-/** Text of the shipped pages as those read it who installed the lab. */
+/** Rewrites the commands in a manual page for an installed copy. */
 export function asInstalled(text: string): string {
   return text.replaceAll(IN_CHECKOUT, INSTALLED).replace(SHORT, `$1${INSTALLED} `);
 }
 
-/** Text of the shipped pages with commands that can be typed as they stand. */
+/** Rewrites the commands in a manual page, so that they work as shown for this copy. */
 export function asTypedHere(text: string): string {
   return isCheckout() ? text.replace(SHORT, `$1${IN_CHECKOUT} `) : asInstalled(text);
 }

@@ -1,7 +1,10 @@
 import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 
-/** Puts a text in the place of a small file: whoever reads it meanwhile finds the old text or the new one, and never a part. @throws when it cannot be written; nothing is left then */
+/**
+ * Atomically replaces a small file, so that readers see either the old or the new text. If the write fails,
+ * it throws and leaves no temporary file.
+ */
 export function writeWhole(file: string, text: string): void {
   const fresh = `${file}.${process.pid}`;
   mkdirSync(path.dirname(file), { recursive: true });

@@ -1,4 +1,7 @@
-/** A long busy run of a simulated cluster, for traces of any size: clients at work, and every second or two something goes wrong. */
+/**
+ * A long, busy simulated run that produces traces of any size. Clients run continuously, and a fault is
+ * injected every second or two.
+ */
 import { PROTOCOLS } from '../consensus/protocols.ts';
 import { deathPointsOf } from '../node/faults/death-places.ts';
 import { reasonOf } from '../runtime/reason.ts';
@@ -21,11 +24,11 @@ import type { Action, ClientPlan, PlannedCall, Schedule } from './schedule/sched
 const MS = 1e6;
 const NODES = 5;
 const CLIENTS = 8;
-/** At least so many events come of an operation, and at least so many of a second, whatever the faults do. */
+/** Lower bounds on the number of events per operation and per second, regardless of faults. */
 const EVENTS_AN_OPERATION_MIN = 12;
 const EVENTS_A_SECOND_MIN = 2_000;
 
-/** The schedule of a run that lasts for at least so many events. The same seed gives the same schedule. */
+/** Returns a schedule that produces at least `events` events. The same seed gives the same schedule. */
 export function longSchedule(seed: number, events: number): Schedule {
   const streams = new Streams(seed);
   const options = PROTOCOLS.raft.options.resolve({
@@ -93,7 +96,7 @@ function drawClients(dice: Dice, events: number): ClientPlan[] {
   }));
 }
 
-/** Some pauses are long: a run is not equally busy throughout. */
+/** Generates one call. Some pauses are long, so that the load varies over the run. */
 function drawCall(dice: Dice, number: number): PlannedCall {
   const call = dice.weighted({ put: 6, get: 3, cas: 1 });
   const afterNs = Math.round((dice.chance(0.01) ? dice.between(100, 1_500) : dice.between(0, 8)) * MS);
@@ -101,8 +104,9 @@ function drawCall(dice: Dice, number: number): PlannedCall {
 }
 
 /**
- * Runs the schedule until so many events have been recorded, each handed to `keep` and then forgotten.
- * @throws when a node broke its own rules
+ * Runs the schedule until `events` events have been recorded. Each is passed to `keep` and then discarded.
+ *
+ * @throws Error if a node fails, for example on a violated invariant.
  */
 export function runLong(schedule: Schedule, events: number, keep: (event: TraceEvent) => void): void {
   let kept = 0;

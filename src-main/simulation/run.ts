@@ -1,4 +1,4 @@
-/** Runs one schedule from beginning to end and says what came out. */
+/** Runs one schedule to completion and returns the result. */
 import { createChecks } from '../checks/model/checks.ts';
 import { reasonOf } from '../runtime/reason.ts';
 import type { EventHead, EventPayload, Nanoseconds, TraceEvent } from '../trace/model/events.ts';
@@ -9,17 +9,21 @@ import { beginStablePhase } from './engine/stable-phase.ts';
 import type { Schedule, StablePhase } from './schedule/schedule.ts';
 
 export interface RunResult {
-  /** Over the content of every event, in order. */
+  /** A hash over the content of all events, in order. */
   readonly hash: string;
-  /** Messages that reached a replica. */
+  /** The number of messages that reached a replica. */
   readonly messages: number;
   readonly events: number;
-  /** The rule that broke first, which ended the run; undefined: none did. */
+  /** The first rule violation, which ended the run, or undefined if there was none. */
   readonly finding: RunFinding | undefined;
   readonly endedNs: Nanoseconds;
 }
 
-/** @param keep takes every event, for a trace */
+/**
+ * Runs a schedule while checking the rules.
+ *
+ * @param keep Receives every event, for writing a trace.
+ */
 export function runSchedule(schedule: Schedule, keep?: (event: TraceEvent) => void): RunResult {
   return new Run(schedule, keep).run();
 }
@@ -97,7 +101,7 @@ class Run {
     this.#endsNs = this.#schedule.untilNs;
   }
 
-  /** Somebody writes during the stable phase, so that there is something to commit. */
+  /** Adds a client that writes during the stable phase, so that there is something to commit. */
   #probe({ settleWithinNs, calmNs, probeNs }: StablePhase, healthy: readonly string[]): void {
     const calls = Math.ceil((settleWithinNs + calmNs) / probeNs);
     const plan = {

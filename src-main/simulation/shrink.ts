@@ -1,6 +1,6 @@
 /**
- * Makes a schedule that breaks a rule small: delta debugging (Zeller and Hildebrandt, 2002) over what is done to the cluster and what
- * clients call, and no more time than it takes. The same rule must still break.
+ * Minimizes a schedule that violates a rule. It applies delta debugging (Zeller and Hildebrandt, 2002) to the
+ * actions and client calls, and shortens the run. The result must still violate the same rule.
  */
 import type { OperationId } from '../consensus/replica.ts';
 import type { RunFinding } from './engine/finding.ts';
@@ -10,11 +10,11 @@ import type { Action, ClientPlan, LinkQuality, PlannedCall, Schedule } from './s
 export interface Shrunk {
   readonly schedule: Schedule;
   readonly finding: RunFinding;
-  /** Schedules run on the way. */
+  /** The number of schedules that were run while shrinking. */
   readonly runs: number;
 }
 
-/** Something that can be left out. */
+/** A part of a schedule that can be removed. */
 type Item = { readonly action: Action } | { readonly operation: OperationId };
 
 const RUNS_MAX = 600;
@@ -50,7 +50,7 @@ class Search {
     return this.runs >= RUNS_MAX;
   }
 
-  /** What comes after the rule broke had no part in it. */
+  /** Removes everything after the violation, which cannot have caused it. */
   shorten(): void {
     const { atNs, rule } = this.finding;
     const { stable, actions } = this.schedule;
@@ -64,7 +64,7 @@ class Search {
     });
   }
 
-  /** ddmin: leaves out as much at a time as it can. */
+  /** Runs ddmin, which removes the largest chunks that it can. */
   leaveOut(): void {
     let items = itemsOf(this.schedule);
     let parts = 2;
@@ -78,7 +78,10 @@ class Search {
     }
   }
 
-  /** Links without whims of their own, if it breaks like that too. */
+  /**
+   * Turns off background loss, duplication and stragglers on all links, if the violation still occurs without
+   * them.
+   */
   simplify(): void {
     const { environment } = this.schedule;
     const calm = (links: LinkQuality): LinkQuality => ({ ...links, loss: 0, duplicate: 0, straggle: 0 });
@@ -125,7 +128,10 @@ function withItems(schedule: Schedule, items: readonly Item[]): Schedule {
   return { ...schedule, actions, clients };
 }
 
-/** The pauses before calls that are left out stay, so that the others come about when they did. */
+/**
+ * Keeps only the given calls. The pauses of removed calls are carried over, so that the remaining calls keep
+ * their timing.
+ */
 function withCalls({ id, calls }: ClientPlan, kept: ReadonlySet<OperationId>): PlannedCall[] {
   const left: PlannedCall[] = [];
   let pausedNs = 0;

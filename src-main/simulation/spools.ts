@@ -1,9 +1,9 @@
-/** Writes the events of a simulated run as its processes would: a spool file an incarnation. */
+/** Writes the events of a simulated run as real processes would, with one spool file per incarnation. */
 import type { TraceEvent } from '../trace/model/events.ts';
 import { eventId } from '../trace/model/events.ts';
 import { SpoolWriter } from '../trace/spool/writer.ts';
 
-/** Events that one frame of a spool takes at most. */
+/** The maximum number of events per spool frame. */
 const FRAME_EVENTS_MAX = 1_000;
 
 interface OpenSpool {
@@ -18,13 +18,16 @@ export class Spools {
   readonly #frameATurn: boolean;
   readonly #open = new Map<string, OpenSpool>();
 
-  /** @param frameATurn a frame for every turn of a process, as real ones write them; else as few as may be */
+  /**
+   * @param frameATurn If true, writes one frame per turn, as real processes do. Otherwise, writes as few
+   *   frames as possible.
+   */
   constructor(folder: string, frameATurn = false) {
     this.#folder = folder;
     this.#frameATurn = frameATurn;
   }
 
-  /** @throws when the disk refuses */
+  /** Appends an event to its source's spool. Throws if the write fails. */
   take(event: TraceEvent): void {
     const { source, incarnation, seq, atNs, step, cause, ...payload } = event;
     const spool = this.#spool(source, incarnation);
@@ -42,7 +45,7 @@ export class Spools {
     for (const { writer } of this.#open.values()) writer.close();
   }
 
-  /** An incarnation begins when the one before has ended. */
+  /** Returns the spool of an incarnation, and closes that of the previous one. */
   #spool(source: string, incarnation: number): OpenSpool {
     const known = this.#open.get(source);
     if (known?.incarnation === incarnation) return known;

@@ -1,4 +1,4 @@
-/** Writes a simulated run as a trace file that opens like that of real processes: through spools, by the very recorder. */
+/** Writes a simulated run as an ordinary trace file, using the same spools and recorder as real processes. */
 import { makeScratch } from '../runtime/scratch.ts';
 import type { RunHeader } from '../trace/trace-messages.ts';
 import { TraceRecording } from '../trace/recorder/recording.ts';
@@ -10,10 +10,11 @@ import type { Schedule } from './schedule/schedule.ts';
 import { Spools } from './spools.ts';
 
 /**
- * Runs the schedule once more, everything recorded. It stands in the trace as its scenario, so that the run can be forked from there.
+ * Runs the schedule again with full recording. The schedule is stored in the trace as its scenario, so that
+ * the run can be forked.
  *
- * @param folder where the events wait until they are a trace
- * @throws with a sentence for the user when the file cannot be written
+ * @param folder The folder for the temporary spools.
+ * @throws Error with a user-facing message if the file cannot be written.
  */
 export async function writeSimulatedTrace(
   schedule: Schedule,

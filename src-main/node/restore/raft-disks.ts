@@ -1,6 +1,6 @@
 /**
- * The disks of Raft's nodes from a trace: the log that a node had in memory, entry by entry. Writes under way count as done, which every disk was
- * free to make them.
+ * Reconstructs the disks of Raft nodes from a trace, using each node's in-memory log. Writes in flight are
+ * treated as completed, which is always a valid outcome.
  */
 import { EMPTY_LOG_HASH } from '../../consensus/chain-hash.ts';
 import { readConfiguration } from '../../consensus/configuration.ts';
@@ -46,7 +46,7 @@ function nodeAtMoment(state: NodeState, configuration: Configuration, tree: Entr
   const { id, term, votedFor, lastIndex, compacted, snapshot, role, commit } = state;
   const storageId = diskOf(state);
   const log = logOf(state, tree);
-  // Whatever it had applied, its snapshot holds.
+  // A snapshot counts as applied, even if the node had not restored it yet.
   const applied = Math.max(state.applied, snapshot?.index ?? 0);
   if (applied > lastIndex)
     throw new NotRestorable(
@@ -96,7 +96,7 @@ function logOf(state: NodeState, tree: EntryTree): readonly KnownEntry[] {
   return log;
 }
 
-/** Term and vote, the entries that were not compacted, and the mark of the snapshot. */
+/** Builds the rows for the term and vote, the uncompacted entries and the snapshot metadata. */
 function rowsOf(facts: RestoredNode, log: readonly KnownEntry[]): Row[] {
   const { term, votedFor, compacted, snapshot } = facts;
   const rows: Row[] = [];
@@ -112,7 +112,7 @@ function rowsOf(facts: RestoredNode, log: readonly KnownEntry[]): Row[] {
   return rows;
 }
 
-/** As the row `snapshot/0` names a place in the log. */
+/** Returns a log position in the form that row `snapshot/0` uses. */
 export function markAt(
   log: readonly KnownEntry[],
   index: LogIndex,
@@ -121,13 +121,13 @@ export function markAt(
   return { index, term: entry?.term ?? 0, hash: entry?.hash ?? EMPTY_LOG_HASH };
 }
 
-/** In force at that entry: what the newest of those before it brought that hold one. */
+/** Returns the configuration that is active at `index`, which is the latest one up to that entry. */
 function configurationAt(facts: RestoredNode, log: readonly KnownEntry[], index: LogIndex): Configuration {
   const brought = log.slice(0, index).findLast(({ kind }) => kind === 'configuration');
   return brought === undefined ? facts.configuration : readConfiguration(brought.data);
 }
 
-/** Reads all entries whose content the trace holds. */
+/** Reads all entries whose content is in the trace. */
 function readEntryTree(trace: SqliteDatabase): EntryTree {
   const tree = new EntryTree();
   const creations = trace

@@ -1,4 +1,7 @@
-/** What the lab and the process that restores disks from a trace say to each other (`serialization: 'advanced'`). */
+/**
+ * The messages between the lab and the process that restores disks from a trace
+ * (`serialization: 'advanced'`).
+ */
 import type {
   ChainHash,
   Configuration,
@@ -12,70 +15,75 @@ import type { TermRun } from '../../consensus/status.ts';
 import type { EventPayload, Nanoseconds } from '../../trace/model/events.ts';
 import type { WorkloadAsked } from '../../trace/model/workload.ts';
 
-/** The only message: write the disks that the nodes of this run had at that moment. */
+/** The only request: write the disks that the run's nodes had at time `atNs`. */
 export interface RestoreRequest {
   kind: 'restore';
   traceFile: string;
   atNs: Nanoseconds;
-  /** A folder for each node is made in it, under its name. */
+  /** The folder in which a subfolder is created for each node. */
   folder: string;
 }
 
-/** Entries that the nodes begin with, as they go into the new trace. */
+/** The event that records a forked run's initial entries in the new trace. */
 export type Inherited = Extract<EventPayload, { kind: 'inherited' }>;
 
-/** A node as it was at the moment, and as its disk is now. */
+/** A node's state at the fork point, as written to its new disk. */
 export interface RestoredNode {
   id: NodeId;
   status: 'running' | 'paused' | 'down';
   role: Role;
   storageId: StorageId;
-  /** As the node knew it when its disk was new. */
+  /** The configuration that the node started with when its disk was new. */
   configuration: Configuration;
   term: Term;
   votedFor: NodeId | null;
   lastIndex: LogIndex;
-  /** Chain hash of its log there; of one that may have holes, as far as it knows the slots to be chosen. */
+  /**
+   * The chain hash at the last entry. For a log that may have gaps, it is the hash at the end of the chosen
+   * prefix.
+   */
   lastHash: ChainHash;
-  /** Entries up to here have left its log; 0 while it is whole. */
+  /** The last entry removed by compaction, or 0 if the log is complete. */
   compacted: LogIndex;
   snapshot: LogIndex | null;
   applied: LogIndex;
-  /** Chain hash of its log at `applied`. */
+  /** The chain hash of the log at `applied`. */
   appliedHash: ChainHash;
   commit: LogIndex;
-  /** Only where logs may have holes. */
+  /** Set only for Paxos, whose logs may have gaps. */
   acceptor?: AcceptorFacts;
 }
 
 export interface AcceptorFacts {
-  /** The slots that its log holds, each with the ballot in which it was accepted. */
+  /** The stored slots, each with the ballot in which it was accepted. */
   readonly runs: readonly TermRun[];
-  /** The row `chosen/0`; null while there is none. */
+  /** The value of row `chosen/0`, or null if it does not exist. */
   readonly chosenTo: LogIndex | null;
-  /** The highest ballot of what its snapshot covers. */
+  /** The highest ballot of any slot covered by the snapshot. */
   readonly snapshotBallot: Term;
-  /** Only where a promise holds for one slot. */
+  /** Set only for basic Paxos, which has per-slot promises. */
   readonly promises?: readonly SlotPromise[];
 }
 
 export interface SlotPromise {
   readonly slot: LogIndex;
-  /** Nothing below it is accepted there any more. */
+  /** The promised ballot. Lower ballots are rejected in this slot. */
   readonly ballot: Term;
 }
 
 export interface Restoration {
   nodes: RestoredNode[];
-  /** Who led, by the highest term. */
+  /** The leader with the highest term, if any. */
   leader: NodeId | null;
-  /** How far entries were committed, as far as anybody had said so; null: none were. */
+  /** The highest commit index that any node had reported, or null if nothing was committed. */
   committed: { index: LogIndex; hash: ChainHash } | null;
-  /** What clients did. */
+  /** The workload that was running. */
   workload: WorkloadAsked;
-  /** Client operations are numbered from here on, so that none is taken for one that was applied before. */
+  /**
+   * The first number for new client operations, so that none is mistaken for a duplicate of an earlier one.
+   */
   operationsFrom: number;
-  /** What was there at the moment and is not in the new run, a sentence each. */
+  /** Sentences that describe the state that could not be carried over to the new run. */
   notRestored: string[];
 }
 

@@ -1,4 +1,4 @@
-/** The disks of a run's nodes as they were at a moment, written anew from what the trace of the run says. */
+/** Recreates the disks of a run's nodes as they were at a given time, using only the trace. */
 import { isMember } from '../../consensus/members.ts';
 import { EMPTY_CONFIGURATION } from '../../consensus/configuration.ts';
 import { parseOperation } from '../../consensus/kv/sessions.ts';
@@ -22,9 +22,15 @@ export interface Restored {
   readonly restoration: Restoration;
 }
 
-/** @throws NotRestorable with a sentence that names the node; @throws TraceRefused; @throws when a disk refuses */
+/**
+ * Writes the nodes' disks as of `atNs` and returns the state of the restored cluster.
+ *
+ * @throws NotRestorable with a message that names the node.
+ * @throws TraceRefused if the trace cannot be read.
+ * @throws Error if a disk cannot be written.
+ */
 export function restore({ traceFile, atNs, folder }: RestoreRequest): Restored {
-  // The trace may be from elsewhere.
+  // The trace may be untrusted.
   const trace = new TraceConnection(traceFile, { foreign: true });
   try {
     demandWithin(trace, atNs);
@@ -71,7 +77,7 @@ function demandWithin(trace: TraceConnection, atNs: Nanoseconds): void {
     );
 }
 
-/** One that is down and that nobody counts on was removed; it stays where it is. */
+/** True unless the node was removed, that is, it is down and no configuration includes it. */
 function takesPart(node: NodeState, { nodes }: ClusterState, isWritten: boolean): boolean {
   const isUp = node.status === 'starting' || node.status === 'running' || node.status === 'paused';
   return (
@@ -84,7 +90,7 @@ function takesPart(node: NodeState, { nodes }: ClusterState, isWritten: boolean)
   );
 }
 
-/** The node has told of its disk, and nothing that it said since is missing. */
+/** Checks that the node had reported its disk and that none of its later events is missing. */
 function demandKnown(
   trace: TraceConnection,
   { id, incarnation, configuration, status }: NodeState,
@@ -115,7 +121,7 @@ function demandKnown(
     );
 }
 
-/** What the nodes of a run that was forked itself began with. */
+/** Returns the nodes' initial states if the run is itself a fork. */
 function nodesWritten(trace: TraceConnection): Map<NodeId, RestoredNode> {
   const nodes = trace
     .statement(
@@ -128,7 +134,7 @@ function nodesWritten(trace: TraceConnection): Map<NodeId, RestoredNode> {
   return new Map(known.map((node) => [node.id, node]));
 }
 
-/** The configuration that the node knew when its disk was new. */
+/** Returns the configuration that the node started with when its disk was new. */
 function firstConfiguration(
   trace: TraceConnection,
   { id, storageId }: NodeState,
@@ -144,13 +150,17 @@ function firstConfiguration(
   return first === null || first === undefined ? EMPTY_CONFIGURATION : (JSON.parse(first) as Configuration);
 }
 
-/** The node of the highest term among those that run and think they lead. */
+/** Returns the running node with the highest term that believes it is the leader. */
 function leaderOf({ nodes }: ClusterState): NodeId | null {
   const leaders = nodes.filter(({ role, status }) => role === 'leader' && status === 'running');
   return leaders.sort((left, right) => right.term - left.term)[0]?.id ?? null;
 }
 
-/** @throws NotRestorable when a log that reaches there holds something else */
+/**
+ * Returns the highest committed index and its chain hash.
+ *
+ * @throws NotRestorable if a node that committed that index has a different entry there.
+ */
 function committedAt(
   trace: TraceConnection,
   nodes: readonly NodeAtMoment[],
@@ -174,7 +184,7 @@ function committedAt(
   return committed;
 }
 
-/** The workload that was asked for last; what cannot be read was none. */
+/** Returns the most recently requested workload, or no workload if it cannot be parsed. */
 function workloadAt(trace: TraceConnection, atNs: Nanoseconds): WorkloadAsked {
   const asked = trace
     .statement(

@@ -1,4 +1,4 @@
-/** Writes disks that nodes can be started on: the rows of the log, the snapshot, and the state that what was applied led to. */
+/** Writes disks that nodes can start from, with the log rows, the snapshot and the applied state. */
 import path from 'node:path';
 import { KeyValueStore } from '../../consensus/kv/store.ts';
 import type { ProtocolId } from '../../consensus/protocols.ts';
@@ -11,14 +11,14 @@ import type { NodeAtMoment } from './node-at-moment.ts';
 const ROWS_AT_ONCE = 10_000;
 
 export interface Written {
-  /** A folder for each node is made in it. */
+  /** The folder in which a subfolder is created for each node. */
   readonly folder: string;
   readonly protocol: ProtocolId;
-  /** The state machine applies an operation that comes twice once. */
+  /** If true, the state machine applies a retried operation only once. */
   readonly sessions: boolean;
 }
 
-/** @throws when a disk refuses */
+/** Writes each node's log, snapshot and state. Throws if a disk cannot be written. */
 export function writeDisks(nodes: readonly NodeAtMoment[], { folder, protocol, sessions }: Written): void {
   for (const node of nodes) writeLog(node, path.join(folder, node.facts.id), protocol);
   writeStates(nodes, folder, sessions);
@@ -36,7 +36,10 @@ function writeLog(node: NodeAtMoment, folder: string, protocol: ProtocolId): voi
   }
 }
 
-/** The committed entries are the same in all logs, so they are applied once, and each node takes from it what it had. */
+/**
+ * Writes each node's state and snapshot. Committed entries are the same in all logs, so they are applied only
+ * once.
+ */
 function writeStates(nodes: readonly NodeAtMoment[], folder: string, sessions: boolean): void {
   const longest = nodes.reduce<NodeAtMoment | undefined>(
     (best, node) => (best === undefined || node.facts.applied > best.facts.applied ? node : best),
@@ -46,7 +49,7 @@ function writeStates(nodes: readonly NodeAtMoment[], folder: string, sessions: b
   const alike = nodes.filter(
     ({ facts }) => facts.applied === 0 || longest.log[facts.applied - 1]?.hash === facts.appliedHash,
   );
-  // Only where a rule was broken: committed entries that contradict each other.
+  // Nodes differ only after a safety violation, in which committed entries conflict.
   for (const other of nodes) if (!alike.includes(other)) writeStates([other], folder, sessions);
   const store = new KeyValueStore(sessions);
   const stops = new Set(alike.flatMap(({ facts }) => [facts.snapshot ?? 0, facts.applied]));

@@ -4,21 +4,21 @@ import type { Disturbance } from './disturbance.ts';
 import { FrameReader, frameOf, handshakePayloadBytesMax, payloadBytesMax } from './frame.ts';
 import type { HandshakeStep, Stranger } from './handshake.ts';
 
-/** How long the other end may take to prove itself. */
+/** How long the other end may take to authenticate. */
 const handshakeMsMax = 1000;
 
 export interface ConnectionEvents {
-  /** Takes a payload of the handshake. `ignored`: nothing is said and nothing more is read. */
+  /** Handles a handshake payload. After `ignored`, nothing is sent and nothing more is read. */
   shake(payload: Buffer): HandshakeStep | { readonly state: 'ignored' };
-  /** The other end has proved itself; frames may be staged from now on. */
+  /** Called once the other end is authenticated. Frames may be staged from then on. */
   opened(other: Stranger): void;
-  /** A payload after the handshake. Returns what is wrong with it, if anything, which closes the connection. */
+  /** Handles a payload after the handshake. Returning an error message closes the connection. */
   payload(payload: Buffer): string | undefined;
-  /** Called once, whatever ended the connection. */
+  /** Called exactly once when the connection ends, for any reason. */
   closed(reason: string): void;
 }
 
-/** One TCP connection: handshake, then frames. What is staged leaves with `flush`, in one write. */
+/** One TCP connection: a handshake followed by frames. `flush` sends all staged frames in one write. */
 export class Connection {
   #open = false;
   #closed = false;
@@ -51,17 +51,17 @@ export class Connection {
     return this.#open;
   }
 
-  /** Whether it has ended. */
+  /** True once the connection has closed. */
   get gone(): boolean {
     return this.#closed;
   }
 
-  /** Bytes taken that the operating system has not. */
+  /** The number of bytes that are queued but not yet accepted by the operating system. */
   get queuedBytes(): number {
     return this.#stagedBytes + this.#socket.writableLength;
   }
 
-  /** Sends a payload of the handshake at once. */
+  /** Sends a handshake payload immediately. */
   say(payload: Buffer): void {
     this.#socket.write(frameOf(payload));
   }
@@ -86,7 +86,10 @@ export class Connection {
     }
   }
 
-  /** Faults act on what comes in from now on; undefined: none. One that was forgotten here is ended when it is remembered. */
+  /**
+   * Applies a disturbance to incoming data. Undefined removes it. A half-open connection is reset when that
+   * fault ends.
+   */
   disturb(disturbance: Disturbance | undefined): void {
     if (this.#closed) return;
     const before = this.#disturbance;
@@ -109,14 +112,14 @@ export class Connection {
           );
   }
 
-  /** Ends it as if this end had crashed: the other one is told that nobody is here. */
+  /** Resets the connection, as if this end had crashed. */
   reset(reason: string): void {
     if (this.#closed) return;
     this.#socket.resetAndDestroy();
     this.close(reason);
   }
 
-  /** Ends it for good; what was queued and not sent is lost. */
+  /** Closes the connection permanently. Queued data that was not sent is lost. */
   close(reason: string): void {
     if (this.#closed) return;
     this.#closed = true;
@@ -140,7 +143,7 @@ export class Connection {
     else this.#socket.resume();
   }
 
-  /** The other end, or the system, has ended it. */
+  /** Handles a close by the other end or the operating system. */
   #ended(reason: string): void {
     const ms = this.#disturbance?.slowCloseMs;
     if (ms === undefined) this.close(reason);
@@ -173,7 +176,7 @@ export class Connection {
     this.#events.opened(other);
   }
 
-  /** A refusal is told before the connection ends, so that the other end can say why. */
+  /** Sends the rejection before closing, so that the other end can report the reason. */
   #refuse(reason: string, told: Buffer | undefined): void {
     this.#reader.stop();
     if (told === undefined) this.close(reason);

@@ -1,19 +1,19 @@
-/** What faults do to a connection at the end that reads it. */
+/** The effects of faults on the receiving end of a connection. */
 import type { Nanoseconds } from '../../trace/model/events.ts';
 
 export interface Disturbance {
-  /** Told to whom it may concern, when the connection ends by it. */
+  /** A description of the faults, included in the reason if they close the connection. */
   readonly note: string;
-  /** Bits of payloads are flipped before their checksum is looked at. @returns whether one was */
+  /** May flip bits in a payload before its checksum is verified. Returns true if it did. */
   readonly damage?: (payload: Buffer) => boolean;
-  /** Nothing is read any more, and the other end does not learn of it. */
+  /** If true, nothing more is read, and the other end is not notified. */
   readonly deaf?: boolean;
   readonly slices?: Slices;
-  /** An end that the other side made is noticed that much later. */
+  /** The delay before a close by the other end is noticed. */
   readonly slowCloseMs?: number;
 }
 
-/** Bytes are read so many at a time, with gaps between. */
+/** Settings for reading a few bytes at a time, with pauses in between. */
 export interface Slices {
   readonly bytes: number;
   readonly gapNs: Nanoseconds;
@@ -21,7 +21,7 @@ export interface Slices {
   readonly at: (atNs: Nanoseconds, task: () => void) => void;
 }
 
-/** Reads what came in slices. While some of it waits, nothing more is taken from the socket. */
+/** Delivers incoming data in small slices. The socket is paused while data is waiting. */
 export class Slicer {
   readonly #slices: Slices;
   readonly #read: (bytes: Buffer) => void;
@@ -44,7 +44,7 @@ export class Slicer {
     this.#wait();
   }
 
-  /** What waits is read at once. */
+  /** Stops slicing and delivers any waiting data immediately. */
   end(): void {
     this.#over = true;
     const waiting = this.#waiting;

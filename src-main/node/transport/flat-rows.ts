@@ -1,12 +1,12 @@
 /**
- * Many short rows as one text and one list of numbers. A packer spends its time on each text and each row, not on their characters, so this
- * takes little more than half the time of a list of rows.
+ * Encodes many short rows as one string and one list of numbers. Serialization cost depends on the number of
+ * strings and rows rather than their length, so this is almost twice as fast as a list of rows.
  */
 
-/** All texts one after another; and all numbers, with the length of each text in its place. */
+/** All strings concatenated, and all numbers in order, with each string represented by its length. */
 export type FlatRows = readonly [text: string, numbers: readonly number[]];
 
-/** Stands for null. No length and no number is negative. */
+/** Represents null. No length or number is negative. */
 const NONE = -1;
 
 export class FlatWriter {
@@ -22,13 +22,19 @@ export class FlatWriter {
     this.#numbers.push(number ?? NONE);
   }
 
-  /** Half a surrogate pair could come back as several characters, and would move every text behind it. */
+  /**
+   * The encoded rows. Lone surrogates are replaced, because one could decode as several characters and shift
+   * all later strings.
+   */
   get rows(): FlatRows {
     return [this.#text.toWellFormed(), this.#numbers];
   }
 }
 
-/** Reads the fields in the order in which they were written. Whether they were all there is known at the end, from `wasSound`. */
+/**
+ * Reads fields in the order in which they were written. Check `wasSound` at the end to see whether the input
+ * was valid.
+ */
 export class FlatReader {
   readonly #text: string;
   readonly #numbers: readonly unknown[];
@@ -36,7 +42,7 @@ export class FlatReader {
   #numberAt = 0;
   #isSound: boolean;
 
-  /** @param rows as they came over the network */
+  /** @param rows The unvalidated value received from the network. */
   constructor(rows: unknown) {
     const parts: readonly unknown[] = Array.isArray(rows) ? rows : [];
     const isSound = parts.length === 2 && typeof parts[0] === 'string' && Array.isArray(parts[1]);
@@ -49,7 +55,7 @@ export class FlatReader {
     return this.#numberAt < this.#numbers.length;
   }
 
-  /** Every field that was read was there, and nothing is left over. */
+  /** True if every field that was read was valid and no data is left over. */
   get wasSound(): boolean {
     return this.#isSound && !this.hasMore && this.#textAt === this.#text.length;
   }

@@ -1,16 +1,16 @@
 /**
- * Frames on the wire: `u32 length, u32 CRC32 of the payload, payload`, little endian. A length beyond the limit is refused
- * before anything is allocated for it.
+ * The wire format of a frame: `u32 length, u32 CRC32 of the payload, payload`, in little-endian order. A
+ * length over the limit is rejected before any memory is allocated.
  */
 import { crc32 } from 'node:zlib';
 
 export const frameHeadBytes = 8;
-/** The longest payload between peers that know each other. */
+/** The maximum payload size on an authenticated connection. */
 export const payloadBytesMax = 8 * 1024 * 1024;
-/** The longest payload before both ends have proved themselves. */
+/** The maximum payload size during the handshake. */
 export const handshakePayloadBytesMax = 4096;
 
-/** Fills in the head of a frame whose payload starts at byte 8 of `frame`. */
+/** Fills in the header of a frame whose payload starts at byte 8 of `frame`. */
 export function sealFrame(frame: Buffer): Buffer {
   const payload = frame.subarray(frameHeadBytes);
   frame.writeUInt32LE(payload.length, 0);
@@ -24,13 +24,13 @@ export function frameOf(payload: Uint8Array): Buffer {
   return sealFrame(frame);
 }
 
-/** Cuts a stream of bytes into the payloads of its frames. After a fault it reads nothing more. */
+/** Splits a byte stream into frame payloads. It stops reading after the first error. */
 export class FrameReader {
-  /** Frames with a longer payload are a fault. Raised once the other end has proved itself. */
+  /** The maximum payload size. It is raised once the other end is authenticated. */
   payloadLimit: number;
-  /** Flips bits of payloads before their checksum is looked at. @returns whether it did */
+  /** May flip bits in a payload before its checksum is verified. Returns true if it did. */
   damage: ((payload: Buffer) => boolean) | undefined;
-  /** The checksum did not fit, and damage had been done. */
+  /** True once `damage` has corrupted a payload. */
   damaged = false;
   readonly #onPayload: (payload: Buffer) => void;
   readonly #head = Buffer.alloc(frameHeadBytes);
@@ -45,12 +45,15 @@ export class FrameReader {
     this.#onPayload = onPayload;
   }
 
-  /** Stops reading: nothing behind the frame at hand is looked at. */
+  /** Stops reading after the current frame. */
   stop(): void {
     this.#stopped = true;
   }
 
-  /** Takes the next bytes. Returns what is wrong with them, if anything: the connection must then be closed. */
+  /**
+   * Processes the next bytes. Returns an error message if they are invalid, and the connection must then be
+   * closed.
+   */
   push(chunk: Buffer): string | undefined {
     let at = 0;
     while (at < chunk.length && this.#fault === undefined && !this.#stopped) {

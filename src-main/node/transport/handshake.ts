@@ -1,14 +1,14 @@
 /**
- * How two ends of a connection prove to each other that they belong to the same run, before anything else is read. Pure:
- * payloads in, payloads and verdicts out.
+ * The handshake in which both ends of a connection prove that they belong to the same run, before any other
+ * data is read. It does no I/O: it takes payloads and returns payloads and verdicts.
  *
- *     connector                                listener
- *     hello  (who, to whom, nonce)      ──►
- *                                       ◄──    challenge (who, nonce, HMAC over hello and challenge)
- *     proof  (HMAC over both)           ──►
- *                                       ◄──    welcome, or refusal with its reason
+ * 1. The connector sends a hello with its identity, the intended peer and a nonce.
+ * 2. The listener sends a challenge with its identity, a nonce, and an HMAC over the hello and the challenge.
+ * 3. The connector sends its proof, an HMAC over both.
+ * 4. The listener sends a welcome, or a rejection with the reason.
  *
- * The HMACs (SHA-256 over the run's secret) carry different labels, so neither end can be made to answer for the other.
+ * The HMACs use SHA-256 with the run's secret. Each side uses a different label, which prevents reflection
+ * attacks.
  */
 import { createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
 
@@ -17,7 +17,7 @@ export type Role = 'peer' | 'client';
 export interface Self {
   readonly runId: string;
   readonly secret: Uint8Array;
-  /** A node's id, or a client's name. */
+  /** A node id or a client name. */
   readonly id: string;
   readonly incarnation: number;
 }
@@ -29,11 +29,11 @@ export interface Stranger {
 }
 
 export type HandshakeStep =
-  /** `send` and wait for the next payload. */
+  /** Send `send` and wait for the next payload. */
   | { readonly state: 'going-on'; readonly send: Buffer }
-  /** The other end is who it says. `send`, if any, completes the handshake on its side. */
+  /** The other end is authenticated. `send`, if present, completes the handshake for that end. */
   | { readonly state: 'proved'; readonly other: Stranger; readonly send?: Buffer }
-  /** Close the connection, after `send`, if any. */
+  /** Send `send`, if present, and close the connection. */
   | { readonly state: 'refused'; readonly reason: string; readonly send?: Buffer };
 
 const version = 1;
@@ -51,7 +51,7 @@ interface Hello {
   readonly nonce: string;
 }
 
-/** The end that opened the connection. */
+/** The handshake of the end that opened the connection. */
 export class ConnectorHandshake {
   readonly #self: Self;
   readonly #to: string;
@@ -108,7 +108,9 @@ export class ConnectorHandshake {
   }
 }
 
-/** The end that accepted the connection. `knows` says whether that id may connect in that role. */
+/**
+ * The handshake of the end that accepted the connection. `knows` decides whether an id may connect in a role.
+ */
 export class ListenerHandshake {
   readonly #self: Self;
   readonly #knows: (role: Role, id: string) => boolean;
@@ -121,7 +123,7 @@ export class ListenerHandshake {
     this.#knows = knows;
   }
 
-  /** Who the other end says it is, once it has said so. */
+  /** The identity that the other end claims, once it has sent its hello. */
   get claimed(): Stranger | undefined {
     return this.#other;
   }

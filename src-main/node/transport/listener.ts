@@ -5,7 +5,7 @@ import { ListenerHandshake } from './handshake.ts';
 import type { Role, Self, Stranger } from './handshake.ts';
 import { isConnectedToItself } from './outgoing-link.ts';
 
-/** Connections that have not proved themselves yet, at most. */
+/** The maximum number of connections that are not yet authenticated. */
 const strangersMax = 64;
 
 export interface Guest {
@@ -14,16 +14,16 @@ export interface Guest {
 }
 
 export interface ListenerEvents {
-  /** Whoever says to be that is not heard. */
+  /** True if connections that claim this identity should be ignored. */
   ignores(other: Stranger): boolean;
   opened(guest: Guest): void;
-  /** Returns what is wrong with the payload, if anything, which closes the connection. */
+  /** Handles a payload. Returning an error message closes the connection. */
   payload(guest: Guest, payload: Buffer): string | undefined;
-  /** `guest` is undefined if it never proved itself. */
+  /** Called when a connection closes. `guest` is undefined if it never authenticated. */
   closed(guest: Guest | undefined, reason: string): void;
 }
 
-/** Accepts connections on 127.0.0.1 and lets in those that prove themselves. */
+/** Accepts and authenticates connections on 127.0.0.1. */
 export class Listener {
   readonly #server: Server;
   readonly #self: Self;
@@ -40,7 +40,11 @@ export class Listener {
     });
   }
 
-  /** @throws when the port is in use, in a sentence that names it */
+  /**
+   * Starts listening.
+   *
+   * @throws Error that names the port if it is in use.
+   */
   async listen(port: number): Promise<void> {
     await new Promise<void>((resolve, reject) => {
       this.#server.once('error', (error: NodeJS.ErrnoException) => {

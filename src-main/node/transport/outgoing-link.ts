@@ -5,21 +5,23 @@ import { payloadBytesMax } from './frame.ts';
 import { ConnectorHandshake } from './handshake.ts';
 import type { Role, Self } from './handshake.ts';
 
-/** A restarted node must be heard at once, so the waits between attempts stay short. */
+/** Retry delays are short, so that a restarted node is reconnected quickly. */
 const retryMsMin = 10;
 const retryMsMax = 80;
-/** More than this many bytes queued to a node that does not read are too many. */
+/** The maximum number of bytes queued for a node that is not reading. */
 const queuedBytesMax = payloadBytesMax;
 
 export interface OutgoingLinkEvents {
   up(): void;
-  /** The link was up and is not any more, or cannot be brought up for a reason not told before. */
+  /** Called when the link goes down, or when connecting fails for a new reason. */
   down(reason: string): void;
-  /** What comes back over it. Returns what is wrong with it, if anything, which closes the connection. */
+  /** Handles a payload from the other end. Returning an error message closes the connection. */
   payload(payload: Buffer): string | undefined;
 }
 
-/** Keeps a connection to a node on 127.0.0.1: connects, proves itself, and connects again when it breaks. */
+/**
+ * Maintains a connection to a node on 127.0.0.1. It connects, authenticates, and reconnects after a failure.
+ */
 export class OutgoingLink {
   readonly to: string;
   readonly port: number;
@@ -44,7 +46,7 @@ export class OutgoingLink {
     return this.#connection?.open === true;
   }
 
-  /** Connects now, unless it is connected or trying. */
+  /** Connects immediately, unless it is already connected or connecting. */
   start(): void {
     if (this.#ended || this.#connection !== undefined) return;
     clearTimeout(this.#retry);
@@ -52,7 +54,7 @@ export class OutgoingLink {
     this.#connect();
   }
 
-  /** Why a frame of so many bytes cannot be taken, if it cannot. */
+  /** Returns why a frame of this size cannot be sent, or undefined if it can. */
   refusal(bytes: number): string | undefined {
     const connection = this.#connection;
     if (connection === undefined || !connection.open) return `no connection to ${this.to}`;
@@ -107,7 +109,10 @@ export class OutgoingLink {
   }
 }
 
-/** A client that retries a dead port of the ephemeral range can end up so: the kernel lets both ends meet in one socket. */
+/**
+ * Detects a TCP self-connection, which can happen when a client keeps retrying a closed port in the ephemeral
+ * range.
+ */
 export function isConnectedToItself(socket: Socket): boolean {
   return socket.localPort === socket.remotePort && socket.localAddress === socket.remoteAddress;
 }

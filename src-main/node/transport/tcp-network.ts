@@ -12,9 +12,9 @@ import type { TcpParcel } from './wire.ts';
 
 export interface TcpNetworkOptions {
   readonly self: Self;
-  /** This node among them. */
+  /** The addresses of all nodes, including this one. */
   readonly members: readonly PeerAddress[];
-  /** Names under which clients may connect. */
+  /** The names under which clients may connect. */
   readonly clients: readonly string[];
   readonly recorder: Recorder;
 }
@@ -24,7 +24,7 @@ export interface Arrivals {
   request(request: Request): void;
 }
 
-/** A client's connection and the answers that wait for the next flush. */
+/** A client's connection and the replies that wait for the next flush. */
 class ClientConnection implements ClientLink {
   readonly #guest: Guest;
   #answers: Answer[] = [];
@@ -56,8 +56,9 @@ class ClientConnection implements ClientLink {
 }
 
 /**
- * The network of a node process: TCP on 127.0.0.1, one connection a directed link. Messages go out over the connections that
- * this node opened and come in over those that others opened; clients' answers go back where their requests came from.
+ * The network of a node process: TCP on 127.0.0.1, with one connection per directed link. A node sends
+ * messages on the connections that it opened and receives them on those that others opened. Replies to a
+ * client use the connection of the request.
  */
 export class TcpNetwork implements Network<TcpParcel>, Wire {
   readonly #self: Self;
@@ -65,7 +66,7 @@ export class TcpNetwork implements Network<TcpParcel>, Wire {
   readonly #links = new Map<NodeId, OutgoingLink>();
   readonly #listener: Listener;
   readonly #inbound = new Map<NodeId, Guest>();
-  /** By sender. */
+  /** The active disturbance for each sender. */
   readonly #disturbances = new Map<NodeId, Disturbance>();
   readonly #clients = new Map<Guest, ClientConnection>();
   #dirtyLinks = new Set<OutgoingLink>();
@@ -88,14 +89,14 @@ export class TcpNetwork implements Network<TcpParcel>, Wire {
     });
   }
 
-  /** Listens, and begins to connect to the others. @throws when the port is in use */
+  /** Starts listening and connecting to the other nodes. Throws if the port is in use. */
   async start(port: number, arrivals: Arrivals): Promise<void> {
     this.#arrivals = arrivals;
     await this.#listener.listen(port);
     for (const link of this.#links.values()) link.start();
   }
 
-  /** Replaces the address book: new nodes are connected to, and links to addresses that are not in it any more are ended. */
+  /** Replaces the list of node addresses. Connects to new nodes and closes the links to removed ones. */
   readdress(members: readonly PeerAddress[]): void {
     const ports = new Map(members.map(({ id, port }) => [id, port]));
     for (const [id, link] of this.#links) {
@@ -182,7 +183,7 @@ export class TcpNetwork implements Network<TcpParcel>, Wire {
     this.#inbound.set(id, guest);
     guest.connection.disturb(this.#disturbances.get(id));
     earlier?.connection.close(`${id} connected anew`);
-    // Whoever connects is there to be connected to.
+    // The peer is evidently up, so connect to it without waiting for the next retry.
     this.#links.get(id)?.start();
   }
 
@@ -215,7 +216,7 @@ export class TcpNetwork implements Network<TcpParcel>, Wire {
   #recordLink(peer: NodeId, state: 'up' | 'down', reason: string, inbound = false): void {
     const link = { kind: 'link', peer, state, reason } as const;
     this.#recorder.record(inbound ? { ...link, inbound } : link, 0);
-    // While nobody says anything there is no turn that would bring it out.
+    // Flush here, because an idle node runs no turn that would do it.
     this.#recorder.flush();
   }
 }

@@ -1,7 +1,9 @@
 /**
- * The form of payloads once the handshake is done. Peers: `u32 incarnation, f64 seq, f64 sentNs, msgpack [type, term, body, entries?]`;
- * incarnation and number name the message's send event, which was recorded at `sentNs`. Clients: requests one way and answers the other, many in a
- * frame. Log entries, requests and answers travel as flat rows.
+ * The payload formats after the handshake. A peer message is `u32 incarnation, f64 seq, f64 sentNs, msgpack
+ * [type, term, body,
+ * entries?]`, where `incarnation` and `seq` identify the send event that was recorded at `sentNs`. Client
+ * requests and replies are batched, with many per frame. Log entries, requests and replies are encoded as
+ * flat rows.
  */
 import { Packr, RESERVE_START_SPACE, Unpackr } from 'msgpackr';
 import type { Entry, Message, NodeId, Term } from '../../consensus/replica.ts';
@@ -9,18 +11,18 @@ import type { Answer, ClientLink, Envelope, Parcel, ReadHow, Request } from '../
 import { FlatReader, FlatWriter, type FlatRows } from './flat-rows.ts';
 import { frameHeadBytes, sealFrame } from './frame.ts';
 
-/** A frame with its body packed and its id still blank. */
+/** A frame with a serialized body whose id is not filled in yet. */
 export interface TcpParcel extends Parcel {
   readonly frame: Buffer;
 }
 
-/** A request as it travels; the node adds the connection it came over. */
+/** A request on the wire. The receiving node adds the connection that it arrived on. */
 export type WireRequest = Omit<Request, 'client' | 'cause'> & {
   readonly invokeIncarnation: number;
   readonly invokeSeq: number;
 };
 
-/** All that travels of the `entries` of a message. Some of Paxos say of each in which ballot it was accepted. */
+/** A log entry on the wire. Some Paxos messages also include the ballot in which it was accepted. */
 type WireEntry = Entry & { readonly ballot?: Term };
 
 const idBytes = 20;
@@ -53,7 +55,10 @@ function flatEntries(entries: readonly WireEntry[]): FlatRows {
   return writer.rows;
 }
 
-/** Undefined if the rows are no entries. Whether they make sense together is for the protocol to say. */
+/**
+ * Decodes entries, or returns undefined if the rows are malformed. The protocol checks whether they are
+ * consistent.
+ */
 function readEntries(rows: unknown): WireEntry[] | undefined {
   const reader = new FlatReader(rows);
   const entries: WireEntry[] = [];
@@ -71,7 +76,7 @@ function readEntries(rows: unknown): WireEntry[] | undefined {
   return reader.wasSound ? entries : undefined;
 }
 
-/** Writes the id into a packed message, which makes it a whole frame. */
+/** Writes the id into a serialized message and returns the complete frame. */
 export function addressParcel({ frame }: TcpParcel, { incarnation, seq, sentNs }: Envelope): Buffer {
   frame.writeUInt32LE(incarnation, frameHeadBytes);
   frame.writeDoubleLE(seq, frameHeadBytes + 4);
@@ -79,7 +84,10 @@ export function addressParcel({ frame }: TcpParcel, { incarnation, seq, sentNs }
   return sealFrame(frame);
 }
 
-/** Returns a sentence instead if the payload is no message that `incarnation` of `from` could have sent. */
+/**
+ * Decodes a peer message. Returns an error message if the payload is not a valid message from this
+ * incarnation of `from`.
+ */
 export function readMessage(
   payload: Buffer,
   from: NodeId,
@@ -107,10 +115,16 @@ export function readMessage(
   return { incarnation, seq, message, bytes: frameHeadBytes + payload.length, sentNs };
 }
 
-/** Characters of the items of one frame: in three bytes each, and with what surrounds them, they stay far below a payload's limit. */
+/**
+ * The maximum number of characters per frame. Even at three bytes each, plus overhead, this is far below the
+ * payload limit.
+ */
 const frameCharactersMax = 1024 * 1024;
 
-/** Parts a list, in order, into runs that fit into a frame each; `length` says how many characters an item carries. */
+/**
+ * Splits a list into consecutive batches that each fit in one frame. `length` returns an item's size in
+ * characters.
+ */
 export function inFrames<T>(items: readonly T[], length: (item: T) => number): (readonly T[])[] {
   const frames: T[][] = [];
   let run: T[] = [];
@@ -141,7 +155,7 @@ export function requestsFrame(requests: readonly WireRequest[]): Buffer {
   return frameOfRows(writer);
 }
 
-/** Returns a sentence instead if the payload is no list of requests. */
+/** Decodes a batch of requests. Returns an error message if the payload is malformed. */
 export function readRequests(payload: Buffer, from: string, client: ClientLink): Request[] | string {
   const reader = new FlatReader(unpack(payload));
   const requests: Request[] = [];
@@ -174,7 +188,7 @@ export function answersFrame(answers: readonly Answer[]): Buffer {
   return frameOfRows(writer);
 }
 
-/** Returns a sentence instead if the payload is no list of answers. */
+/** Decodes a batch of replies. Returns an error message if the payload is malformed. */
 export function readAnswers(payload: Buffer): Answer[] | string {
   const reader = new FlatReader(unpack(payload));
   const answers: Answer[] = [];
@@ -196,7 +210,7 @@ function frameOfRows({ rows }: FlatWriter): Buffer {
   return sealFrame(packr.pack(rows, RESERVE_START_SPACE | frameHeadBytes));
 }
 
-/** Undefined if the bytes are no msgpack. */
+/** Decodes msgpack, or returns undefined if the bytes are invalid. */
 function unpack(bytes: Uint8Array): unknown {
   try {
     return unpackr.unpack(bytes) as unknown;
