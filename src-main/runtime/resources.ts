@@ -11,7 +11,7 @@ export function resourceFolder(): string {
     if (existsSync(path.join(candidate, 'profiles'))) found = candidate;
     else if (folder === path.dirname(folder)) {
       throw new Error(
-        `The folder "resources" is missing above ${import.meta.dirname}. Install Quorum Lab again.`,
+        `The "resources" folder was not found in or above ${import.meta.dirname}. Reinstall Quorum Lab.`,
       );
     }
   }

@@ -121,5 +121,5 @@ export function runLong(schedule: Schedule, events: number, keep: (event: TraceE
   simulation.start();
   while (kept < events - 1 && failure === undefined && simulation.timeline.next(schedule.untilNs));
   if (failure !== undefined) throw failure;
-  simulation.record({ kind: 'run-stopped', reason: 'long enough' });
+  simulation.record({ kind: 'run-stopped', reason: 'reached the requested number of events' });
 }

@@ -64,7 +64,7 @@ class Run {
       timeline.next(Math.min(this.#endsNs, this.#liveness?.endsNs ?? Infinity))
     );
     const finding = this.#finish(timeline.nowNs);
-    simulation.record({ kind: 'run-stopped', reason: finding?.rule ?? 'the schedule is over' });
+    simulation.record({ kind: 'run-stopped', reason: finding?.rule ?? 'the schedule has ended' });
     const { hash, delivered, events } = simulation.journal;
     return { hash, messages: delivered, events, finding, endedNs: timeline.nowNs };
   }

@@ -29,7 +29,7 @@ export async function writeSimulatedTrace(
     spools.close();
     const scenario = header.scenario ?? JSON.stringify(schedule);
     const recording = TraceRecording.make(file, spoolFolder, { ...header, scenario });
-    await recording.close('complete', result.finding?.text ?? 'the schedule is over');
+    await recording.close('complete', result.finding?.text ?? 'the schedule has ended');
     if (result.finding !== undefined) writeFinding(file, result.finding);
     return result;
   } finally {

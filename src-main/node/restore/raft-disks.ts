@@ -37,9 +37,11 @@ function writesUnderWay(nodes: readonly NodeState[]): string[] {
   );
   if (pending.length === 0) return [];
   const what = pending.map(
-    ({ id, durableIndex, lastIndex }) => `${durableIndex + 1} to ${lastIndex} of ${id}`,
+    ({ id, durableIndex, lastIndex }) => `${durableIndex + 1} to ${lastIndex} on ${id}`,
   );
-  return [`Writes under way are taken as done: entries ${what.join(', ')} had not been reported durable.`];
+  return [
+    `Writes in flight are treated as completed: entries ${what.join(', ')} had not yet been reported as durable.`,
+  ];
 }
 
 function nodeAtMoment(state: NodeState, configuration: Configuration, tree: EntryTree): NodeAtMoment {
@@ -50,7 +52,7 @@ function nodeAtMoment(state: NodeState, configuration: Configuration, tree: Entr
   const applied = Math.max(state.applied, snapshot?.index ?? 0);
   if (applied > lastIndex)
     throw new NotRestorable(
-      `${id} cannot be restored: the trace says that it had applied entry ${applied}, and its log ends at ${lastIndex}.`,
+      `${id} cannot be restored: according to the trace, it had applied entry ${applied}, but its log ends at ${lastIndex}.`,
     );
   const facts: RestoredNode = {
     id,

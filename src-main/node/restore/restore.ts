@@ -48,7 +48,9 @@ export function restore({ traceFile, atNs, folder }: RestoreRequest): Restored {
       return disks.of(node, known?.configuration ?? firstConfiguration(trace, node, atNs));
     });
     if (nodes.every(({ facts }) => facts.status === 'down'))
-      throw new NotRestorable(`At ${seconds(atNs)} no node was up. Choose a moment at which one was.`);
+      throw new NotRestorable(
+        `No node was up at ${seconds(atNs)}. Choose a time at which at least one node was up.`,
+      );
     writeDisks(nodes, { folder, protocol, sessions: hadSessions(trace.database) });
     const leader = leaderOf(state);
     const committed = committedAt(trace, nodes, atNs);
@@ -70,10 +72,10 @@ export function restore({ traceFile, atNs, folder }: RestoreRequest): Restored {
 function demandWithin(trace: TraceConnection, atNs: Nanoseconds): void {
   const endNs = trace.statement('SELECT duration_ns FROM run').pluck().get() as number;
   if (atNs > endNs)
-    throw new NotRestorable(`The run lasts ${seconds(endNs)}; there is no moment ${seconds(atNs)} in it.`);
+    throw new NotRestorable(`${seconds(atNs)} is after the end of the run, which lasts ${seconds(endNs)}.`);
   if (forgottenToNs(trace.database) > 0)
     throw new NotRestorable(
-      'Only windows of this run were kept, and what stood in its logs before them is gone. Record the run with --keep all to fork it.',
+      'Only parts of this run were kept, so the earlier log entries are missing. To fork a run, record it with --keep all.',
     );
 }
 
@@ -104,9 +106,11 @@ function demandKnown(
       .pluck()
       .get(id) as number | null;
     const when =
-      startedNs === null ? 'and never did' : `; it did at ${seconds(startedNs)}. Fork it there or later`;
+      startedNs === null
+        ? 'and it never did'
+        : `until ${seconds(startedNs)}. Fork the run at that time or later`;
     throw new NotRestorable(
-      `${id} cannot be restored: at ${seconds(atNs)} it had not started${startedNs === null ? ' ' : ''}${when}.`,
+      `${id} cannot be restored at ${seconds(atNs)}: it ${startedNs === null ? 'had not started,' : 'did not start'} ${when}.`,
     );
   }
   const gap = trace
@@ -117,7 +121,7 @@ function demandKnown(
     .get(atNs, id, incarnation) as { first: number; last: number } | undefined;
   if (gap !== undefined)
     throw new NotRestorable(
-      `${id} cannot be restored: the trace lacks its events ${gap.first} to ${gap.last}, and with them what its log and its vote were at ${seconds(atNs)}. Choose a moment before that, or after its next start.`,
+      `${id} cannot be restored: its events ${gap.first} to ${gap.last} are missing from the trace, so its log and vote at ${seconds(atNs)} are unknown. Choose a time before the gap, or after the node's next start.`,
     );
 }
 
@@ -179,7 +183,7 @@ function committedAt(
   for (const { facts, log } of nodes)
     if (facts.commit >= committed.index && log[committed.index - 1]?.hash !== committed.hash)
       throw new NotRestorable(
-        `${facts.id} cannot be restored: entry ${committed.index}, which it had committed, is not in its log what the trace says was committed.`,
+        `${facts.id} cannot be restored: entry ${committed.index} in its log differs from the entry that the trace shows as committed.`,
       );
   return committed;
 }

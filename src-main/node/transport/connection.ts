@@ -36,7 +36,7 @@ export class Connection {
     this.#socket = socket;
     this.#events = events;
     this.#reader = new FrameReader(handshakePayloadBytesMax, (payload) => this.#take(payload));
-    this.#patience = setTimeout(() => this.close('the handshake took too long'), handshakeMsMax);
+    this.#patience = setTimeout(() => this.close('the handshake timed out'), handshakeMsMax);
     socket.setNoDelay(true);
     socket.on('data', (chunk: Buffer) => {
       if (this.#slicer === undefined) this.#read(chunk);
@@ -97,7 +97,7 @@ export class Connection {
     this.#reader.damage = disturbance?.damage;
     if (disturbance?.deaf === true) this.#socket.pause();
     else if (before?.deaf === true) {
-      this.reset(`forgotten here: ${before.note}`);
+      this.reset(`half-open connection reset: ${before.note}`);
       return;
     }
     if (disturbance?.slices === before?.slices) return;

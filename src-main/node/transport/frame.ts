@@ -70,7 +70,7 @@ export class FrameReader {
     if (this.#headFilled < frameHeadBytes) return at;
     const length = this.#head.readUInt32LE(0);
     if (length === 0 || length > this.payloadLimit) {
-      this.#fault = `a frame of ${length} bytes, where 1 to ${this.payloadLimit} are allowed`;
+      this.#fault = `invalid frame length ${length} (must be 1 to ${this.payloadLimit} bytes)`;
       return at;
     }
     if (chunk.length - at >= length) {
@@ -99,6 +99,6 @@ export class FrameReader {
   #deliver(payload: Buffer): void {
     if (this.damage?.(payload) === true) this.damaged = true;
     if (crc32(payload) === this.#head.readUInt32LE(4)) this.#onPayload(payload);
-    else this.#fault = `a frame of ${payload.length} bytes with a bad checksum`;
+    else this.#fault = `a frame of ${payload.length} bytes has a bad checksum`;
   }
 }

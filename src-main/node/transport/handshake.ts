@@ -84,7 +84,7 @@ export class ConnectorHandshake {
     if (this.#other !== undefined) {
       return isWelcome(payload)
         ? { state: 'proved', other: this.#other }
-        : { state: 'refused', reason: 'no welcome came' };
+        : { state: 'refused', reason: 'the other end did not complete the handshake' };
     }
     if (payload.equals(this.#hello)) return { state: 'refused', reason: 'the socket is connected to itself' };
     return this.#answerChallenge(payload);
@@ -94,7 +94,7 @@ export class ConnectorHandshake {
     const { secret } = this.#self;
     const signed = payload.subarray(0, payload.length - macBytes);
     const fields = payload.length > macBytes ? readFields(signed) : undefined;
-    if (fields === undefined) return { state: 'refused', reason: 'the other end is no node of Quorum Lab' };
+    if (fields === undefined) return { state: 'refused', reason: 'the other end is not a Quorum Lab node' };
     const mac = macOf(secret, 'listener', this.#hello, signed);
     if (!timingSafeEqual(mac, payload.subarray(payload.length - macBytes))) {
       return { state: 'refused', reason: 'the other end does not know the secret of this run' };
@@ -141,19 +141,20 @@ export class ListenerHandshake {
 
   #takeHello(payload: Buffer): HandshakeStep {
     const fields = readFields(payload);
-    if (fields === undefined)
-      return { state: 'refused', reason: 'something that is no client of Quorum Lab' };
+    if (fields === undefined) return { state: 'refused', reason: 'the other end is not a Quorum Lab client' };
     const { id, incarnation, role, to, runId, nonce } = fields;
     if (fields['version'] !== version)
-      return refuse(`version ${String(fields['version'])} of the protocol, not ${version}`);
-    if (runId !== this.#self.runId) return refuse(`run ${String(runId)}, not ${this.#self.runId}`);
-    if (to !== this.#self.id) return refuse(`${String(to)} was looked for, this is ${this.#self.id}`);
+      return refuse(`protocol version ${String(fields['version'])} is not supported (expected ${version})`);
+    if (runId !== this.#self.runId)
+      return refuse(`wrong run ${String(runId)} (expected ${this.#self.runId})`);
+    if (to !== this.#self.id)
+      return refuse(`the connection is meant for ${String(to)}, but this is ${this.#self.id}`);
     if (role === 'peer' && id === this.#self.id) return refuse(`${this.#self.id} is connected to itself`);
     if ((role !== 'peer' && role !== 'client') || typeof id !== 'string' || !this.#knows(role, id)) {
-      return refuse(`no ${String(role)} ${String(id)} is known here`);
+      return refuse(`unknown ${String(role)} ${String(id)}`);
     }
     if (!isIncarnation(incarnation) || typeof nonce !== 'string' || nonce.length !== 2 * nonceBytes) {
-      return refuse('a hello without incarnation or nonce');
+      return refuse('the hello has no valid incarnation or nonce');
     }
     const own = {
       id: this.#self.id,

@@ -48,8 +48,8 @@ export class Listener {
   async listen(port: number): Promise<void> {
     await new Promise<void>((resolve, reject) => {
       this.#server.once('error', (error: NodeJS.ErrnoException) => {
-        const why = error.code === 'EADDRINUSE' ? 'another process uses it' : error.message;
-        const remedy = 'End that process or give the node another port';
+        const why = error.code === 'EADDRINUSE' ? 'another process is using it' : error.message;
+        const remedy = 'Stop that process or give the node another port';
         reject(
           new Error(`${this.#self.id} cannot listen on port ${port} of 127.0.0.1: ${why}. ${remedy}`, {
             cause: error,

@@ -58,10 +58,10 @@ export class OutgoingLink {
   refusal(bytes: number): string | undefined {
     const connection = this.#connection;
     if (connection === undefined || !connection.open) return `no connection to ${this.to}`;
-    if (bytes > payloadBytesMax) return `a message of ${bytes} bytes is longer than ${payloadBytesMax}`;
+    if (bytes > payloadBytesMax) return `a message of ${bytes} bytes exceeds the limit of ${payloadBytesMax}`;
     const queued = connection.queuedBytes;
     return queued > 0 && queued + bytes > queuedBytesMax
-      ? `${queued} bytes are queued to ${this.to} already`
+      ? `the send queue to ${this.to} is full (${queued} bytes)`
       : undefined;
   }
 

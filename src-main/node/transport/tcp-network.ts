@@ -103,9 +103,7 @@ export class TcpNetwork implements Network<TcpParcel>, Wire {
       if (ports.get(id) === link.port) continue;
       this.#links.delete(id);
       this.#dirtyLinks.delete(link);
-      const reason = ports.has(id)
-        ? `${id} has another port now`
-        : `${id} is not in the address book any more`;
+      const reason = ports.has(id) ? `${id} has moved to another port` : `${id} is no longer a known node`;
       link.end(reason);
       this.#inbound.get(id)?.connection.close(reason);
     }
@@ -134,7 +132,7 @@ export class TcpNetwork implements Network<TcpParcel>, Wire {
   send(parcel: TcpParcel, envelope: Envelope): string | undefined {
     const { to } = envelope.message;
     const link = this.#links.get(to);
-    if (link === undefined) return `no node ${to} is known here`;
+    if (link === undefined) return `unknown node ${to}`;
     const refusal = link.refusal(parcel.bytes);
     if (refusal !== undefined) return refusal;
     link.stage(addressParcel(parcel, envelope));
@@ -144,7 +142,7 @@ export class TcpNetwork implements Network<TcpParcel>, Wire {
 
   answer(client: ClientLink, answer: Answer): void {
     if (!(client instanceof ClientConnection))
-      throw new TypeError('an answer for a client of another network');
+      throw new TypeError('the client does not belong to this network');
     client.stage(answer);
     this.#dirtyClients.add(client);
   }
@@ -165,7 +163,7 @@ export class TcpNetwork implements Network<TcpParcel>, Wire {
     return new OutgoingLink(this.#self, 'peer', member, {
       up: () => this.#recordLink(member.id, 'up', 'connected'),
       down: (reason) => this.#recordLink(member.id, 'down', reason),
-      payload: () => 'a payload where none is expected',
+      payload: () => 'unexpected payload on an outgoing link',
     });
   }
 
@@ -177,12 +175,12 @@ export class TcpNetwork implements Network<TcpParcel>, Wire {
     }
     const earlier = this.#inbound.get(id);
     if (earlier !== undefined && earlier.other.incarnation > guest.other.incarnation) {
-      guest.connection.close(`incarnation ${guest.other.incarnation} of ${id} is over`);
+      guest.connection.close(`incarnation ${guest.other.incarnation} of ${id} has been superseded`);
       return;
     }
     this.#inbound.set(id, guest);
     guest.connection.disturb(this.#disturbances.get(id));
-    earlier?.connection.close(`${id} connected anew`);
+    earlier?.connection.close(`${id} has reconnected`);
     // The peer is evidently up, so connect to it without waiting for the next retry.
     this.#links.get(id)?.start();
   }
@@ -196,7 +194,7 @@ export class TcpNetwork implements Network<TcpParcel>, Wire {
       return undefined;
     }
     const client = this.#clients.get(guest);
-    if (client === undefined) return 'a client that is not connected';
+    if (client === undefined) return 'the client is not connected';
     const requests = readRequests(payload, id, client);
     if (typeof requests === 'string') return requests;
     for (const request of requests) this.#arrivals?.request(request);

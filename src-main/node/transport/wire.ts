@@ -96,7 +96,7 @@ export function readMessage(
 ): Envelope | string {
   if (payload.length <= idBytes) return 'a message without a body';
   if (payload.readUInt32LE(0) !== incarnation)
-    return `a message of incarnation ${payload.readUInt32LE(0)}, not ${incarnation}`;
+    return `a message from incarnation ${payload.readUInt32LE(0)} instead of ${incarnation}`;
   const seq = payload.readDoubleLE(4);
   const sentNs = payload.readDoubleLE(12);
   const parts = unpack(payload.subarray(idBytes));
@@ -167,11 +167,11 @@ export function readRequests(payload: Buffer, from: string, client: ClientLink):
     const seq = reader.number();
     if (operation === null || operation === '' || data === null)
       return 'a request without operation or command';
-    if (read === undefined) return 'a request that does not say how it is to be read';
+    if (read === undefined) return 'a request without a valid read mode';
     if (incarnation === null || seq === null) return 'a request without the id of its invocation';
     requests.push({ operation, data, read, client, cause: `${from}/${incarnation}/${seq}` });
   }
-  return reader.wasSound ? requests : 'a payload that is no list of requests';
+  return reader.wasSound ? requests : 'a malformed list of requests';
 }
 
 export function answersFrame(answers: readonly Answer[]): Buffer {
@@ -200,10 +200,10 @@ export function readAnswers(payload: Buffer): Answer[] | string {
     const leader = reader.text();
     const reason = reader.text();
     const read = reads[reader.number() ?? reads.length];
-    if (operation === null || outcome === undefined || read === undefined) return 'a malformed answer';
+    if (operation === null || outcome === undefined || read === undefined) return 'a malformed reply';
     answers.push({ operation, outcome, value, index, leader, reason, read });
   }
-  return reader.wasSound ? answers : 'a payload that is no list of answers';
+  return reader.wasSound ? answers : 'a malformed list of replies';
 }
 
 function frameOfRows({ rows }: FlatWriter): Buffer {
