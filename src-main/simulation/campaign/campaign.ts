@@ -1,4 +1,4 @@
-/** Many schedules over worker threads. What comes out is the same whatever their number. */
+/** Runs many schedules on worker threads. The result does not depend on the number of workers. */
 import { createHash } from 'node:crypto';
 import { Worker } from 'node:worker_threads';
 import type { DrawRequest } from '../schedule/draw.ts';
@@ -10,7 +10,7 @@ export interface CampaignPlan {
   readonly schedules: number;
   readonly workers: number;
   readonly request: DrawRequest;
-  /** It ends with the schedule that brings so many violations. */
+  /** The campaign stops once this many violations have been found. */
   readonly violationsMax: number;
 }
 
@@ -22,25 +22,32 @@ export interface CampaignProgress {
 }
 
 export interface CampaignListener {
-  /** Now and then, and at the end. */
+  /** Called periodically and at the end. */
   progress?(at: CampaignProgress): void;
-  /** In order of seeds. */
+  /** Called for each violation, in seed order. */
   violation?(result: SeedResult): void;
 }
 
 export interface CampaignResult {
-  /** Run and counted, which are all unless there were too many violations. */
+  /**
+   * The number of schedules that were run and counted. This is all of them, unless the campaign stopped
+   * early.
+   */
   readonly schedules: number;
   readonly messages: number;
   readonly violations: readonly SeedResult[];
-  /** Over the hashes of the schedules in order of their seeds. */
+  /** A hash over the hashes of all schedules, in seed order. */
   readonly traceHash: string;
   readonly wallSeconds: number;
 }
 
 const ORDER_SEEDS_MAX = 20;
 
-/** @param signal ends it early: what is done until then counts, up to the first seed that is missing */
+/**
+ * Runs a campaign.
+ *
+ * @param signal Stops it early. Results then count up to the first seed that has not finished.
+ */
 export async function runCampaign(
   plan: CampaignPlan,
   listener: CampaignListener = {},
@@ -59,7 +66,10 @@ export async function runCampaign(
   return tally.result();
 }
 
-/** Hands out seeds in order, fewer at a time towards the end, so that nobody works on alone. */
+/**
+ * Hands out seeds in order. Batches shrink towards the end, so that all workers finish at about the same
+ * time.
+ */
 class SeedQueue {
   readonly #end: number;
   readonly #workers: number;
@@ -101,7 +111,7 @@ function runWorker(request: DrawRequest, next: () => Order | undefined, tally: T
 
 const PROGRESS_MS = 1_000;
 
-/** Puts what comes in any order into the order of the seeds. */
+/** Collects results that arrive in any order and reports them in seed order. */
 class Tally {
   readonly #plan: CampaignPlan;
   readonly #startedMs: number;
@@ -109,7 +119,7 @@ class Tally {
   readonly #results: (SeedResult | undefined)[] = [];
   #done = 0;
   #toldMs: number;
-  /** Results without a gap so far, and the violations among them. */
+  /** The number of consecutive results from the first seed. `#violations` lists the violations among them. */
   #contiguous = 0;
   readonly #violations: SeedResult[] = [];
 

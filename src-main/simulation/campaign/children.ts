@@ -1,13 +1,20 @@
-/** Where the entry files of worker threads are: the one place that knows sources from bundle. */
+/**
+ * Locates the entry files of worker threads. This is the only place that distinguishes sources from a bundle.
+ */
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 
 const runsFromSource = import.meta.filename.endsWith('.ts');
 
-/** @param source the entry among the sources  @param bundled what the desktop build calls it */
+/**
+ * Returns the path of a worker thread's entry file.
+ *
+ * @param source The entry's path in the sources.
+ * @param bundled The entry's name in the desktop build.
+ */
 export function threadEntry(source: string, bundled: string): string {
   if (runsFromSource) return source;
-  // All entries lie side by side, chunks perhaps in a folder below.
+  // All entries are in one folder, but this chunk may be in a subfolder.
   const beside = path.join(import.meta.dirname, `${bundled}.js`);
   return existsSync(beside) ? beside : path.resolve(import.meta.dirname, '..', `${bundled}.js`);
 }

@@ -2,7 +2,7 @@ import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { RunFinding } from '../engine/finding.ts';
 import type { DrawRequest } from '../schedule/draw.ts';
 
-/** What one schedule came to. */
+/** The result of one schedule. */
 export interface SeedResult {
   readonly seed: number;
   readonly hash: string;
@@ -11,18 +11,18 @@ export interface SeedResult {
   readonly endedNs: Nanoseconds;
 }
 
-/** To a worker, first of all. */
+/** The startup data of a worker. */
 export interface WorkerStart {
   readonly request: DrawRequest;
 }
 
-/** To a worker: seeds `first` to `first + count - 1`, please. */
+/** Asks a worker to run the seeds `first` to `first + count - 1`. */
 export interface Order {
   readonly first: number;
   readonly count: number;
 }
 
-/** From a worker: all of an order, in order of seed. */
+/** A worker's results for one batch, in seed order. */
 export interface Delivery {
   readonly results: readonly SeedResult[];
 }

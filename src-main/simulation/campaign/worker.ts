@@ -1,4 +1,7 @@
-/** The entry of a worker thread: runs the schedules of the seeds it is told, and says what came out. */
+/**
+ * The entry point of a worker thread. It runs the schedules for the seeds that it receives and reports the
+ * results.
+ */
 import { parentPort, workerData } from 'node:worker_threads';
 import { runSeed } from './run-seed.ts';
 import type { Delivery, Order, SeedResult, WorkerStart } from './seed-messages.ts';

@@ -2,7 +2,7 @@ import type { Milliseconds } from '../../consensus/replica.ts';
 import type { ClientClock } from '../../node/client/ports.ts';
 import type { Timeline } from './timeline.ts';
 
-/** Virtual time, as clients read it: right, whatever the clocks of nodes show. */
+/** The clients' view of virtual time. Faults on the nodes' clocks do not affect it. */
 export class VirtualClientClock implements ClientClock {
   readonly #timeline: Timeline;
 

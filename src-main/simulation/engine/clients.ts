@@ -17,7 +17,7 @@ export interface ClientWorld {
 
 export type SessionPlan = Pick<SessionOptions, 'timeoutMs' | 'reads' | 'asksAny' | 'retries' | 'patience'>;
 
-/** The sessions of a run's clients, which are those of real clients in virtual time. */
+/** The client sessions of a simulated run. They use the real client code in virtual time. */
 export class Clients {
   readonly clock: VirtualClientClock;
   readonly recorder: SourceJournal;
@@ -30,7 +30,10 @@ export class Clients {
     this.#world = world;
   }
 
-  /** Connects to every node of the run, also to those that come later. `name` is that of its links. */
+  /**
+   * Creates a session that connects to every node, including nodes that join later. `name` identifies its
+   * links.
+   */
   connect(name: string, plan: SessionPlan, random: Stream): ClientSession {
     const { timeline, links, recorder, nodes } = this.#world;
     const session = new ClientSession({
@@ -50,7 +53,7 @@ export class Clients {
     return session;
   }
 
-  /** Nodes have come or gone. */
+  /** Updates all sessions after nodes were added or removed. */
   readdress(): void {
     if (this.#sessions.length === 0) return;
     const members = addressesOf([...this.#world.nodes.keys()]);
@@ -58,13 +61,13 @@ export class Clients {
   }
 }
 
-/** Not every client asks the same node first. */
+/** Rotates the list randomly, so that clients do not all try the same node first. */
 function fromAnywhere(nodes: readonly NodeId[], random: Stream): readonly NodeId[] {
   const first = Math.floor(random() * nodes.length);
   return [...nodes.slice(first), ...nodes.slice(0, first)];
 }
 
-/** Simulated nodes need no port: each stays where it is. */
+/** Builds placeholder addresses, because simulated nodes need no port. */
 function addressesOf(nodes: readonly NodeId[]): PeerAddress[] {
   return nodes.map((id) => ({ id, port: 0 }));
 }

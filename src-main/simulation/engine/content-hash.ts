@@ -1,6 +1,7 @@
 /**
- * A running hash over the content of events: 64 bits in two lanes, over numbers, strings and plain records. It tells two runs
- * apart; it is no defence against anybody. Multipliers: MurmurHash3's finalizer (Austin Appleby, public domain).
+ * An incremental 64-bit hash of numbers, strings and plain objects, computed in two 32-bit halves. It
+ * distinguishes runs and is not cryptographically secure. The multipliers come from MurmurHash3's finalizer
+ * (Austin Appleby, public domain).
  */
 const FIRST = 0x85ebca6b;
 const SECOND = 0xc2b2ae35;
@@ -36,7 +37,7 @@ export class ContentHash {
     this.word(lane);
   }
 
-  /** Any plain value: of a record, the fields that are set, in their order. */
+  /** Adds any plain value. For an object, it adds the defined fields in order. */
   value(value: unknown): void {
     switch (typeof value) {
       case 'number':
@@ -76,7 +77,7 @@ export class ContentHash {
     }
   }
 
-  /** 16 hexadecimal digits. */
+  /** Returns the hash as 16 hexadecimal digits. */
   digest(): string {
     return hex(this.#high) + hex(this.#low);
   }

@@ -1,6 +1,6 @@
 /**
- * Adds the content of one event to a hash. Frequent events are spelled out for speed; the rest are hashed field by field.
- * Text that is written for people is left out, so rewording it does not change the hash of a run.
+ * Adds the content of one event to a hash. Frequent events have their own code for speed, and the rest are
+ * hashed field by field. Human-readable text is excluded, so rewording it does not change the hash of a run.
  */
 import type { AppendEntriesReplyBody } from '../../consensus/raft/messages.ts';
 import type { RecordedEntries } from '../../node/host/recorded-body.ts';
@@ -15,7 +15,9 @@ interface RecordedAppendEntries {
   readonly round: number;
 }
 
-/** Fields of events, message bodies and commands that hold text for people. Only their presence is hashed. */
+/**
+ * Fields of events, message bodies and commands that hold human-readable text. Only their presence is hashed.
+ */
 const PROSE_FIELDS: ReadonlySet<string> = new Set([
   'reason',
   'what',
@@ -27,7 +29,7 @@ const PROSE_FIELDS: ReadonlySet<string> = new Set([
   'shape',
 ]);
 
-/** Records that may contain such fields. */
+/** Nested objects that may contain such fields. */
 const NESTED_FIELDS: ReadonlySet<string> = new Set(['command', 'fault', 'parameters']);
 
 export function hashEvent(
@@ -59,7 +61,7 @@ function hashPayload(hash: ContentHash, event: EventPayload): void {
       hash.text(event.message);
       return;
     case 'deliver':
-      // Its cause names the message.
+      // The event's cause already identifies the message.
       return;
     case 'persist-begun':
       for (const id of event.ids) hash.word(id);
@@ -100,7 +102,7 @@ function hashPayload(hash: ContentHash, event: EventPayload): void {
       hash.number(event.lateNs);
       return;
     case 'process-exited':
-      // This reason is a code.
+      // This reason is a code, not human-readable text.
       hash.text(event.reason);
       hashFields(hash, event);
       return;

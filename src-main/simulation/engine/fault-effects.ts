@@ -1,17 +1,20 @@
-/** How faults act on simulated nodes, and how the simulation, which has no connections, shows what happens to them. */
+/**
+ * Applies faults to simulated nodes, and approximates connection faults, because the simulation has no real
+ * connections.
+ */
 import { quantileAt } from '../../node/faults/distribution.ts';
 import type { EventId } from '../../trace/model/events.ts';
 import type { DoorFault, LinkFault, NodeFault } from '../../trace/model/faults/fault.ts';
 import type { SimNode } from './sim-node.ts';
 import type { Timeline } from './timeline.ts';
 
-/** Ends what a fault does besides what it has told doors and clocks. */
+/** Undoes a fault's direct effect on a node. Link filters and clocks are updated separately. */
 export type NodeEffect = () => void;
 
-/** Nearly all values of a standard normal variable lie less than this from 0. */
+/** About 95% of the values of a standard normal variable are within this distance of 0. */
 const WIDEST_Z = 2;
 
-/** Does to the node what the fault says. */
+/** Applies a fault to a node. Returns a function that undoes it, if one is needed. */
 export function actOn(
   fault: NodeFault,
   node: SimNode,
@@ -20,7 +23,7 @@ export function actOn(
 ): NodeEffect | undefined {
   switch (fault.type) {
     case 'kill':
-      // At a point it dies by itself.
+      // If the fault has a crash point, the node kills itself when it gets there.
       if (fault.point === undefined) node.kill(false, cause);
       return undefined;
     case 'stop':
@@ -45,18 +48,18 @@ export function actOn(
       return () => node.usualDisk(time);
     }
     case 'clock-drift':
-      // Its rate is meant against real time, not against a machine that is wrong by itself.
+      // The fault's rate is relative to real time, so remove the machine's own drift.
       node.drift(1, 0);
       return undefined;
     case 'cpu-stall':
       return again(timeline, fault.everyMs * 1e6, () => node.stall(fault.busyMs * 1e6));
     default:
-      // The node was told.
+      // The node handles the other faults itself, through `setFaults`.
       return undefined;
   }
 }
 
-/** A sentence for what the simulation cannot do. */
+/** Returns an error message if the simulation does not support the fault. */
 export function notSimulated(fault: NodeFault): string | undefined {
   switch (fault.type) {
     case 'failing-sync':
@@ -70,8 +73,8 @@ export function notSimulated(fault: NodeFault): string | undefined {
 }
 
 /**
- * A fault as doors can show it. The protocol sees this much of a connection's faults: a corrupt frame is lost, a half-open connection
- * carries nothing, and slices come as slowly as their gaps let them.
+ * Converts a link fault to one that an inbound filter can apply, with the same effect on the protocol. A
+ * corrupt frame is lost, a half-open connection carries nothing, and slicing limits the bandwidth.
  */
 export function asDoorFault(fault: LinkFault): DoorFault | undefined {
   switch (fault.type) {

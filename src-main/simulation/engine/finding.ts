@@ -1,10 +1,10 @@
 import type { EventId, Nanoseconds } from '../../trace/model/events.ts';
 
-/** A rule that a run has broken. */
+/** A rule violation in a simulated run. */
 export interface RunFinding {
   readonly rule: string;
   readonly atNs: Nanoseconds;
   readonly text: string;
-  /** The events that show it. */
+  /** The events that show the violation. */
   readonly events: readonly EventId[];
 }

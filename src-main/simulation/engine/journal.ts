@@ -11,25 +11,28 @@ import { ContentHash } from './content-hash.ts';
 import { hashEvent } from './event-hash.ts';
 import type { Timeline } from './timeline.ts';
 
-/** Told what happened, and where and when. Joining the two is dear, and few listeners need that. */
+/**
+ * Receives an event as a separate payload and header. Merging them is expensive, and few listeners need it.
+ */
 export type JournalListener = (payload: EventPayload, head: EventHead) => void;
 
-/** For those that take whole events. */
+/** Adapts a listener that takes complete events. */
 export function joined(take: (event: TraceEvent) => void): JournalListener {
   return (payload, head) => take({ ...head, ...payload });
 }
 
 /**
- * Everything that a run records, from all sources, in the order in which it happens.
+ * All events of a run, from all sources, in the order in which they happen.
  *
- * Many events happen at one virtual time, but a trace is sorted by timestamp and then by source. So an event is stamped at least one nanosecond
- * after the previous event of another source, and the trace keeps the journal's order. The stamps do not affect the run or its hash.
+ * Many events happen at the same virtual time, but a trace is sorted by timestamp and then by source. Each
+ * event is therefore stamped at least one nanosecond after the previous event of another source, so that the
+ * trace keeps the journal's order. The stamps do not affect the run or its hash.
  */
 export class Journal {
   readonly #timeline: Timeline;
   readonly #listener: JournalListener;
   readonly #hash = new ContentHash();
-  /** Messages that reached a replica. */
+  /** The number of messages that reached a replica. */
   delivered = 0;
   events = 0;
   #lastSource: SourceId | undefined;
@@ -44,12 +47,12 @@ export class Journal {
     return this.#timeline.nowNs;
   }
 
-  /** The present on the trace's clock: no event so far has a later timestamp. */
+  /** The current time on the trace's clock. No event so far has a later timestamp. */
   get recordedNs(): Nanoseconds {
     return Math.max(this.#timeline.nowNs, this.#lastStampNs);
   }
 
-  /** Over the content of every event so far, in order. */
+  /** A hash over the content of all events so far, in order. */
   get hash(): string {
     return this.#hash.digest();
   }
@@ -73,7 +76,7 @@ export class Journal {
   }
 }
 
-/** What one incarnation of one source records, numbered without gaps. */
+/** Records the events of one incarnation of one source, with consecutive sequence numbers. */
 export class SourceJournal implements Recorder {
   readonly #journal: Journal;
   readonly #source: SourceId;
@@ -105,7 +108,7 @@ export class SourceJournal implements Recorder {
   }
 
   flush(): void {
-    // What is recorded here outlives every simulated process.
+    // Nothing to flush: the journal outlives every simulated process.
   }
 
   now(): Nanoseconds {

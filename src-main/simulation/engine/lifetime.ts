@@ -1,6 +1,9 @@
 import type { Task } from './timeline.ts';
 
-/** Thrown out of a host's turn when its process dies in the midst of it. Nobody asks where that was, so one serves for all. */
+/**
+ * Thrown to unwind a host's turn when its process dies. The stack trace is never used, so a single instance
+ * is shared.
+ */
 class Died extends Error {
   override readonly name = 'Died';
 }
@@ -8,8 +11,8 @@ class Died extends Error {
 const DIED = new Died('the process has died');
 
 /**
- * Whether one incarnation's process runs, is stopped, or is dead; everything that happens to it goes through here. While it is stopped
- * what would happen waits, as in the buffers of its sockets.
+ * Tracks whether a simulated process is running, paused or dead. All of its work goes through this class.
+ * While it is paused, tasks queue up, as data would in its socket buffers.
  */
 export class Lifetime {
   #alive = true;
@@ -18,7 +21,7 @@ export class Lifetime {
   #waiting: Task[] = [];
   readonly #failed: (error: unknown) => void;
 
-  /** @param failed the process cannot go on: what it threw */
+  /** @param failed Called with the error if the process fails. */
   constructor(failed: (error: unknown) => void) {
     this.#failed = failed;
   }
@@ -31,7 +34,7 @@ export class Lifetime {
     return this.#alive && this.#paused;
   }
 
-  /** Runs `task` inside the process: now, when it is resumed, or never. */
+  /** Runs `task` in the process: now, after it resumes, or never if it is dead. */
   run(task: Task): void {
     if (!this.#alive) return;
     if (this.#paused || this.#stalled) {
@@ -54,7 +57,7 @@ export class Lifetime {
     this.#goOn();
   }
 
-  /** Its processor is busy with something else, for so long as nobody says otherwise. */
+  /** Blocks the process, as if its CPU were busy, until `unstall` is called. */
   stall(): void {
     this.#stalled = true;
   }
@@ -76,7 +79,11 @@ export class Lifetime {
     this.#waiting = [];
   }
 
-  /** The process dies in the midst of what it does. `die` ends it. @throws Died */
+  /**
+   * Kills the process in the middle of its current task by calling `die`.
+   *
+   * @throws Died always, to unwind the task.
+   */
   dieNow(die: () => void): never {
     die();
     throw DIED;

@@ -6,19 +6,19 @@ import type { Task, Timeline } from './timeline.ts';
 
 const STRAGGLER_TIMES = 10;
 
-/** A directed link: how long what is sent over it takes, and whether it arrives at all. */
+/** A directed link. It decides how long each message takes and whether it arrives. */
 export class Link {
   readonly #timeline: Timeline;
   readonly #random: Stream;
   readonly #usual: LinkQuality;
-  /** The quality that faults give it, the latest last. */
+  /** The link qualities set by faults. The last one applies. */
   readonly #faults: LinkQuality[] = [];
   #cuts = 0;
   #calm = false;
-  /** Up to when its connection was lost, and why. */
+  /** When the connection was last reset. `#brokenBy` is the reason. */
   #brokenNs: Nanoseconds = -1;
   #brokenBy = '';
-  /** Nothing overtakes on a connection, but for stragglers. */
+  /** The latest scheduled arrival. Only stragglers are reordered on a connection. */
   #lastNs: Nanoseconds = 0;
 
   constructor(timeline: Timeline, random: Stream, usual: LinkQuality) {
@@ -27,7 +27,7 @@ export class Link {
     this.#usual = usual;
   }
 
-  /** When everything that is under way has arrived, stragglers excepted. */
+  /** The time by which all messages in flight have arrived, except stragglers. */
   get lastNs(): Nanoseconds {
     return this.#lastNs;
   }
@@ -36,18 +36,21 @@ export class Link {
     return this.#cuts > 0;
   }
 
-  /** Loses everything that is under way. */
+  /** Drops all messages in flight. */
   reset(reason: string): void {
     this.#brokenNs = this.#timeline.nowNs;
     this.#brokenBy = reason;
   }
 
-  /** Why what was sent at `sentNs` is lost with its connection; undefined if it is not. */
+  /** Returns the reason if a message sent at `sentNs` was lost in a reset, and otherwise undefined. */
   lostWith(sentNs: Nanoseconds): string | undefined {
     return sentNs <= this.#brokenNs ? this.#brokenBy : undefined;
   }
 
-  /** Carries nothing until it is mended, which only faults of version 1 ask for: all others act in doors. */
+  /**
+   * Blocks the link until it is healed. Only version 1 faults use this, and all others act in inbound
+   * filters.
+   */
   cut(): void {
     this.#cuts++;
   }
@@ -56,12 +59,12 @@ export class Link {
     this.#cuts--;
   }
 
-  /** Takes this quality instead of its own until it recovers, for faults of version 1. */
+  /** Overrides the link's quality until `recover` is called. Only version 1 faults use this. */
   worsen(quality: LinkQuality): void {
     this.#faults.push(quality);
   }
 
-  /** From now on nothing is lost, doubled or straggles. */
+  /** Turns off loss, duplication and stragglers. */
   calm(): void {
     this.#calm = true;
   }
@@ -71,7 +74,10 @@ export class Link {
     if (at >= 0) this.#faults.splice(at, 1);
   }
 
-  /** Has `arrive` run when it arrives, which may be twice. @returns why it never will, if so */
+  /**
+   * Schedules `arrive` for the message's arrival, or twice if it is duplicated. Returns the reason if the
+   * message is dropped.
+   */
   carry(arrive: Task): string | undefined {
     if (this.#cuts > 0) return 'the link is cut';
     const random = this.#random;
@@ -92,7 +98,7 @@ export class Link {
   }
 }
 
-/** Every link of a run, made when it is first asked for. */
+/** All links of a run, each created on first use. */
 export class Links {
   readonly #timeline: Timeline;
   readonly #streams: Streams;
@@ -121,7 +127,7 @@ export class Links {
     return this.#link(`${from} ${to}`, this.#between);
   }
 
-  /** From a client to a node, or back. Faults do not reach these links. */
+  /** Returns the link from a client to a node, or back. Faults do not affect these links. */
   ofClient(from: string, to: string): Link {
     return this.#link(`client ${from} ${to}`, this.#ofClients);
   }

@@ -1,16 +1,19 @@
-/** Which nodes make a majority that can decide: of every configuration that may be in force, on disks that hold what was promised. */
+/**
+ * Determines whether a set of nodes can make progress. It needs a quorum in every configuration that may be
+ * active, counting only nodes that still have their expected disks.
+ */
 import { isJoint } from '../../consensus/members.ts';
 import type { Configuration, NodeId } from '../../consensus/replica.ts';
 import type { SimNode } from './sim-node.ts';
 
 type Nodes = ReadonlyMap<NodeId, SimNode>;
 
-/** With so many of so many voters the protocol always decides: mostly a majority. */
+/** Returns how many of the given number of voters guarantee progress. This is usually a majority. */
 export type VotersNeeded = (voters: number) => number;
 
 /**
- * The configurations that somebody may act by: the one committed last and whatever stands in a log behind everything committed. What
- * nodes know that lag, or whose logs went astray, is over.
+ * Returns the configurations that may be active: the last committed one, and any uncommitted ones after it.
+ * Older configurations on lagging or diverged nodes are ignored.
  */
 export function configurationsInForce(nodes: Nodes): Configuration[] {
   const known = [...nodes.values()].map((node) => ({
@@ -30,13 +33,16 @@ export function configurationsInForce(nodes: Nodes): Configuration[] {
   return [...distinct.values()];
 }
 
-/** Whether a majority is left on real disks if the disk of `lost` is gone. */
+/** True if a quorum with intact disks remains after the disk of `lost` is wiped. */
 export function majorityIsLeft(nodes: Nodes, lost: SimNode, needed: VotersNeeded): boolean {
   const left = new Set([...nodes.keys()].filter((id) => id !== lost.id));
   return holdsMajority(nodes, configurationsInForce(nodes), left, needed);
 }
 
-/** Whether the nodes named hold a majority of each configuration, in both halves, counting those on their own disks alone. */
+/**
+ * True if the given nodes form a quorum in each configuration, including both halves of a joint one. Only
+ * nodes with their expected disks count.
+ */
 export function holdsMajority(
   nodes: Nodes,
   configurations: readonly Configuration[],

@@ -3,7 +3,10 @@ import { isLinkFault, type Fault, type LinkName } from '../../trace/model/faults
 import { endsOf, linkName } from '../../trace/model/faults/links.ts';
 import type { NodeRef } from '../schedule/schedule.ts';
 
-/** The fault on whoever is at its places now. Two places may be one node: links that would lead from it to itself are left out. */
+/**
+ * Resolves the node references in a fault to node ids. Two references may resolve to the same node, so links
+ * from a node to itself are removed.
+ */
 export function onNodes(fault: Fault, resolve: (node: NodeRef) => NodeId): Fault {
   if (!isLinkFault(fault)) return { ...fault, node: resolve(fault.node) };
   const found = new Map<NodeRef, NodeId>();

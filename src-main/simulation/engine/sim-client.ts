@@ -5,17 +5,17 @@ import type { ClientCall } from '../../node/node-messages.ts';
 import type { ClientPlan, NodeRef, PlannedCall } from '../schedule/schedule.ts';
 import type { Timeline } from './timeline.ts';
 
-/** Makes the calls of its plan, one after another. */
+/** A simulated client that makes its planned calls one after another. */
 export class SimClient {
   readonly #id: string;
   readonly #calls: Iterator<PlannedCall>;
   readonly #session: ClientSession;
   readonly #timeline: Timeline;
   readonly #resolve: (node: NodeRef) => string;
-  /** By key, the value that the client last read or wrote. */
+  /** The value that the client last read or wrote for each key. */
   readonly #known = new Map<string, string | null>();
 
-  /** @param session no other client's */
+  /** @param session A session that no other client uses. */
   constructor(
     { id, calls }: ClientPlan,
     session: ClientSession,
@@ -45,7 +45,7 @@ export class SimClient {
     this.#session.call(id, this.#callOf(planned, id), ended, asked);
   }
 
-  /** A write brings the operation's id, which makes every value unique. */
+  /** Builds a call. A write uses the operation id as its value, which makes every value unique. */
   #callOf({ call, key, read }: PlannedCall, id: OperationId): ClientCall {
     switch (call) {
       case 'put':
@@ -61,7 +61,7 @@ export class SimClient {
     }
   }
 
-  /** A cas that fails at a node tells what the key holds. */
+  /** Remembers the key's value after a call. A cas that a node rejects also reveals the current value. */
   #learn({ call, key }: PlannedCall, { outcome, value, node }: Completion): void {
     const isTold = outcome === 'ok' || (outcome === 'fail' && call === 'cas' && node !== null);
     if (isTold) this.#known.set(key, value);

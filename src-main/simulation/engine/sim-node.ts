@@ -33,7 +33,7 @@ import { StoredState, VirtualMachine } from './virtual-machine.ts';
 import { VirtualNetwork, type Receive } from './virtual-network.ts';
 import { VirtualWriter, type LostPower, type WriteTime } from './virtual-writer.ts';
 
-/** All nodes of a run share these. */
+/** The environment that all nodes of a run share. */
 export interface Surroundings {
   readonly timeline: Timeline;
   readonly journal: Journal;
@@ -41,22 +41,22 @@ export interface Surroundings {
   readonly links: Links;
   readonly environment: Environment;
   readonly protocol: ProtocolId;
-  /** The options that nodes go by that start now. */
+  /** Returns the options for a node that starts now. */
   readonly options: () => ProtocolOptions;
-  /** Sessions of the state machine are heeded. */
+  /** True if the state machine uses client sessions. */
   readonly sessions: boolean;
   readonly bug: ProtocolBug | undefined;
   readonly isNode: (id: NodeId) => boolean;
   readonly receive: Receive;
-  /** Records as the supervisor. */
+  /** Records an event on behalf of the lab. */
   readonly record: (payload: EventPayload, cause?: EventId) => EventId;
-  /** Its process has ended. */
+  /** Called when a node's process has exited. */
   readonly wentDown: (node: NodeId, cause: EventId | undefined) => void;
-  /** A node's own rules were broken: what it threw. */
+  /** Called with the error when a node fails, for example on a violated invariant. */
   readonly failed: (node: NodeId, error: unknown) => void;
 }
 
-/** One incarnation. */
+/** The components of one incarnation. */
 interface Life {
   readonly lifetime: Lifetime;
   readonly replica: WatchedReplica;
@@ -68,7 +68,7 @@ interface Life {
   readonly doors: Doors;
 }
 
-/** A node through all its incarnations, with its disk and its clock. */
+/** A simulated node across all its incarnations, with its disk and clock. */
 export class SimNode implements Callee {
   readonly id: NodeId;
   readonly callers = new Set<Caller>();
@@ -82,14 +82,14 @@ export class SimNode implements Callee {
   #life: Life | undefined;
   readonly #writeTimes: WriteTime[] = [];
   #slowApply = 0;
-  /** Its clock as faults show it. */
+  /** The node's clock with faults applied. */
   readonly #time: FaultyTime;
   #faults: readonly ActingFault[] = [];
   #linkFaults: readonly ActingFault[] = [];
   readonly #points: PointsWithOld;
   readonly #diskFaults = new InjectedDiskFaults();
 
-  /** @param configuration who took part when the cluster began, as this node knows it */
+  /** @param configuration The initial membership, as this node knows it. */
   constructor(id: NodeId, configuration: Configuration, world: Surroundings) {
     this.id = id;
     this.#configuration = configuration;
@@ -114,7 +114,7 @@ export class SimNode implements Callee {
     return this.#life !== undefined;
   }
 
-  /** A simulated node starts in no time. */
+  /** True if the node is alive, because a simulated node starts instantly. */
   get ready(): boolean {
     return this.alive;
   }
@@ -123,23 +123,26 @@ export class SimNode implements Callee {
     return this.#life?.lifetime.paused ?? false;
   }
 
-  /** Up and not stopped. */
+  /** True if the node is alive and not paused. */
   get running(): boolean {
     return this.alive && !this.paused;
   }
 
-  /** The status of its replica; undefined while none runs. */
+  /** The status of the replica, or undefined while the node is down. */
   get status(): ReplicaStatus | undefined {
     return this.#life?.replica.status;
   }
 
-  /** The configuration in force in its log, on its disk while it is down, and the entry that brought it. */
+  /**
+   * The active configuration and the entry that introduced it. It is read from the disk while the node is
+   * down.
+   */
   get configuration(): ConfigurationEntry {
     const held = this.status?.configuration ?? this.#disk.configuration;
     return held ?? { index: 0, configuration: this.#configuration };
   }
 
-  /** Starts the next incarnation on what its disk holds. */
+  /** Starts the next incarnation from the node's disk. */
   start(cause?: EventId): void {
     const of = ++this.#incarnation;
     this.#world.record({ kind: 'process-spawned', node: this.id, pid: of, of }, cause);
@@ -157,7 +160,7 @@ export class SimNode implements Callee {
     lifetime.run(() => host.start());
   }
 
-  /** @throws what the replica says of a disk that it cannot start on */
+  /** Creates the components of an incarnation. Throws if the replica cannot start from the disk. */
   #begin(of: number): Life {
     const { timeline, journal, streams, links, environment, protocol, options, bug, isNode, receive } =
       this.#world;
@@ -202,17 +205,17 @@ export class SimNode implements Callee {
     return { lifetime, replica, host, clock, writer, recorder, machine, doors };
   }
 
-  /** At once. With `power` what was not synced is lost. */
+  /** Kills the node immediately. If `power` is true, unsynced data is lost. */
   kill(power: boolean, cause?: EventId): void {
     this.#end('killed', power, cause);
   }
 
-  /** The rows on its disk, and the state that its state machine has stored. */
+  /** The rows on the node's disk and the stored state of its state machine. */
   get contents(): { readonly rows: readonly Row[]; readonly store: KeyValueStore } {
     return { rows: this.#disk.rows, store: this.#state.store };
   }
 
-  /** In order. */
+  /** Shuts the node down gracefully. */
   stop(cause?: EventId): void {
     const life = this.#life;
     if (life?.lifetime.paused === true) this.resume(cause);
@@ -220,7 +223,7 @@ export class SimNode implements Callee {
     this.#end('stopped', false, cause);
   }
 
-  /** The faults that act on itself, also in later incarnations. */
+  /** Sets the faults on the node itself. They also apply to later incarnations. */
   setFaults(faults: readonly ActingFault[]): void {
     this.#faults = faults;
     this.#points.set(faults);
@@ -230,23 +233,23 @@ export class SimNode implements Callee {
     if (this.#time.set(faults)) this.#life?.clock.reset();
   }
 
-  /** The faults that act on its inbound links, also in later incarnations. */
+  /** Sets the faults on the node's inbound links. They also apply to later incarnations. */
   setLinkFaults(faults: readonly ActingFault[]): void {
     this.#linkFaults = faults;
     this.#life?.doors.set(faults);
   }
 
-  /** @returns how many held messages were released */
+  /** Releases held messages and returns how many were released. */
   release(which: WhichHeld, how: ReleaseHow, cause?: EventId): number {
     return this.#life?.doors.release(which, how, cause) ?? 0;
   }
 
-  /** Since when the message waits that its doors have held longest. */
+  /** The arrival time of the oldest held message, or undefined if none is held. */
   get heldSinceNs(): Nanoseconds | undefined {
     return this.#life?.doors.heldSinceNs;
   }
 
-  /** Its processor is busy with nothing for so long. */
+  /** Blocks the node's CPU for `ns` nanoseconds. */
   stall(ns: Nanoseconds): void {
     const lifetime = this.#life?.lifetime;
     if (lifetime === undefined) return;
@@ -254,7 +257,7 @@ export class SimNode implements Callee {
     this.#world.timeline.after(ns, () => lifetime.unstall());
   }
 
-  /** Kills it the `nth` time from now that it comes to `point` of version 1. `died` is called right after. */
+  /** Kills the node the `nth` time that it reaches a version 1 crash point, and then calls `died`. */
   killAt(point: OldDeathPoint, nth: number, power: boolean, died: () => void): void {
     this.#points.doom(point, nth, () =>
       this.#life?.lifetime.dieNow(() => {
@@ -264,12 +267,12 @@ export class SimNode implements Callee {
     );
   }
 
-  /** Disarms the points of version 1. */
+  /** Disarms all version 1 crash points. */
   spare(): void {
     this.#points.spare();
   }
 
-  /** Replaces its disk by an empty one. The node must be down. */
+  /** Replaces the node's disk with an empty one. The node must be down. */
   wipe(): void {
     this.#disks++;
     this.#disk = new VirtualDisk(storageId(this.id, this.#disks), this.#world.protocol);
@@ -286,7 +289,7 @@ export class SimNode implements Callee {
     this.#life?.lifetime.resume();
   }
 
-  /** Its clock runs differently from now on. */
+  /** Sets the rate of the node's clock and moves it forward by `stepMs`. */
   drift(rate: number, stepMs: number): void {
     this.clock.drift(rate);
     this.clock.step(stepMs);
@@ -311,12 +314,12 @@ export class SimNode implements Callee {
     if (this.#slowApply === 0) this.#life?.clock.soon();
   }
 
-  /** A message has come over the wire. */
+  /** Passes an arriving message to the node. */
   arrive(envelope: Envelope): void {
     this.#life?.lifetime.run(() => this.#life?.host.arrive(envelope));
   }
 
-  /** A message was lost on the last stretch of its way. */
+  /** Records that a message was dropped on arrival. */
   drop({ incarnation, seq, message }: Envelope, reason: string): void {
     const id = `${message.from}/${incarnation}/${seq}`;
     this.#life?.recorder.record({ kind: 'drop', message: id, reason }, 0, id);
@@ -332,10 +335,10 @@ export class SimNode implements Callee {
     life?.lifetime.run(() => life.host.operator(command, cause));
   }
 
-  /** At a commit, if that is where its power goes. */
+  /** Called on each commit. Returns the power loss to apply, if one is due. */
   #powerLoss(): LostPower | undefined {
     if (this.#diskFaults.committed() !== 'power-lost') return undefined;
-    // A transaction counts once its last byte is there.
+    // A transaction survives only if all of its bytes do.
     const kept = this.#faults.some(({ fault }) => fault.type === 'power-loss' && fault.kept === 1);
     return { kept, die: () => this.kill(true) };
   }

@@ -1,4 +1,7 @@
-/** Every fault of a simulated run, whoever asked for it: begun, ended and recorded as on real processes, refused for the same reasons. */
+/**
+ * Manages all faults of a simulated run. They are started, ended, recorded and rejected in the same way as on
+ * real processes.
+ */
 import type { NodeId } from '../../consensus/replica.ts';
 import type { ReleaseHow, WhichHeld } from '../../node/node-messages.ts';
 import type { EventId, EventPayload, FaultId, Nanoseconds } from '../../trace/model/events.ts';
@@ -31,11 +34,11 @@ export interface FaultWorld {
 }
 
 interface Acting extends ActingFault {
-  /** How long its node stays down, if that is said. */
+  /** How long the node stays down, if specified. */
   readonly downNs: Nanoseconds | undefined;
-  /** A fault on links as each receiver meets it. */
+  /** For a link fault, the part that applies to each receiver. */
   readonly inbound: ReadonlyMap<NodeId, ActingFault> | undefined;
-  /** Ends what it does besides doors and clocks. */
+  /** Undoes the fault's direct effect. Link filters and clocks are updated separately. */
   effect: NodeEffect | undefined;
 }
 
@@ -52,22 +55,23 @@ export class SimulatedFaults {
   }
 
   /**
-   * Begins a fault, for `forNs` if that is said. Throws {@link Refused}.
+   * Starts a fault, which lasts for `forNs` if that is given. Throws {@link Refused}.
    *
-   * @param from whether the time counts from the fault's start, or, if it takes its node down, from when that is down
-   * @returns the id under which it is recorded
+   * @param from Whether the duration counts from the start of the fault, or from the death of the node if the
+   *   fault kills it.
+   * @returns The id under which the fault is recorded.
    */
   inject(fault: Fault, cause?: EventId, forNs?: Nanoseconds, from: 'start' | 'death' = 'start'): FaultId {
     const refusal = this.refusalOf(fault);
     if (refusal !== undefined) throw new Refused(refusal);
     const acting = this.#begin(fault, cause, forNs, from === 'death' && isDown(fault));
     this.#tell([acting]);
-    // Over as soon as it has been made.
+    // A clock step is instantaneous.
     if (fault.type === 'clock-step') this.#lift([acting], cause);
     return acting.id;
   }
 
-  /** A sentence that says why it cannot begin now; undefined if it can. */
+  /** Returns why the fault cannot start now, or undefined if it can. */
   refusalOf(fault: Fault): string | undefined {
     const { nodes } = this.#world;
     const missing = nodesNamedBy(fault).find((id) => !nodes.has(id));
@@ -75,7 +79,7 @@ export class SimulatedFaults {
     return (isLinkFault(fault) ? undefined : this.#refusalOn(fault)) ?? conflictOf(fault, this.acting);
   }
 
-  /** Ends it, and starts or resumes its node where that is what it takes. Throws {@link Refused}. */
+  /** Ends a fault, restarting or resuming its node if necessary. Throws {@link Refused}. */
   end(id: FaultId, cause?: EventId): void {
     const acting = this.#acting.get(id);
     if (acting === undefined) throw new Refused(noSuchFault(id, [...this.#acting.keys()]));
@@ -86,12 +90,13 @@ export class SimulatedFaults {
     else this.#lift([acting], cause);
   }
 
-  /** @returns what was mended: nodes and links */
+  /** Ends all faults and returns the nodes and links that were healed. */
   endAll(cause?: EventId): string[] {
     const mended = new Set<string>();
     const onLinks = [...this.#acting.values()].filter(({ fault }) => isLinkFault(fault));
     for (const { fault } of onLinks) for (const link of targetsOf(fault)) mended.add(link);
-    // All at once, as on real nodes: a partition that is to be over as well takes nothing of what others kept back.
+    // End all link faults at once, as on real nodes, so that a partition does not drop messages that another
+    // fault releases.
     this.#lift(onLinks, cause);
     for (const node of this.#world.nodes.values()) {
       if (node.paused || !node.alive || this.#on(node.id).length > 0) mended.add(node.id);
@@ -102,7 +107,7 @@ export class SimulatedFaults {
     return [...mended];
   }
 
-  /** Messages that doors hold pass, are dropped, or pass and stay. @returns how many */
+  /** Delivers, drops or duplicates a node's held messages, and returns how many were released. */
   release(id: NodeId, which: WhichHeld, how: ReleaseHow, cause?: EventId): number {
     const node = this.#node(id);
     if (!node.running)
@@ -121,7 +126,7 @@ export class SimulatedFaults {
       if (type === 'pause') this.#over(fault, cause);
   }
 
-  /** Starts a dead node on its own disk; one that runs is killed first. */
+  /** Restarts a node from its own disk. A running node is killed first. */
   restart(id: NodeId, cause?: EventId): void {
     const node = this.#node(id);
     if (node.alive) this.inject({ type: 'kill', node: id }, cause);
@@ -132,19 +137,19 @@ export class SimulatedFaults {
     for (const one of acting) if (isOver(one)) this.#over(one.id, cause);
   }
 
-  /** A node is down, whoever took it there: that ends its pause, and its time there begins to count. */
+  /** Called when a node goes down for any reason. It ends any pause and starts the downtime timers. */
   wentDown(node: NodeId, cause?: EventId): void {
     for (const { id, fault, downNs } of this.#on(node))
       if (fault.type === 'pause') this.#over(id, cause);
       else if (downNs !== undefined) this.#endAfter(downNs, id);
   }
 
-  /** The node was removed: nothing acts on it any more. */
+  /** Ends all faults on a node that was removed. */
   forget(node: NodeId, cause?: EventId): void {
     for (const { id } of this.#on(node)) this.#over(id, cause);
   }
 
-  /** A node has joined: it is told what concerns it before it starts. */
+  /** Applies the relevant faults to a new node before it starts. */
   joined(node: SimNode): void {
     node.setFaults(this.#on(node.id));
     node.setLinkFaults(this.#behind(node.id));
@@ -179,7 +184,7 @@ export class SimulatedFaults {
     });
   }
 
-  /** A reset connection loses what is under way. */
+  /** Starts a `reset` fault, which periodically drops all messages in flight. */
   #disturb(id: FaultId, fault: LinkFault): NodeEffect | undefined {
     if (fault.type !== 'reset') return undefined;
     const { timeline, links } = this.#world;
@@ -198,7 +203,7 @@ export class SimulatedFaults {
     };
   }
 
-  /** They stop acting, and only then are on record as over. */
+  /** Deactivates the faults, and only then records that they have ended. */
   #lift(faults: readonly Acting[], cause?: EventId): void {
     for (const { id, effect } of faults) {
       effect?.();
@@ -213,7 +218,7 @@ export class SimulatedFaults {
     if (this.#acting.delete(id)) this.#world.record({ kind: 'fault-ended', fault: id }, cause);
   }
 
-  /** Each node hears once what acts on it now that these have begun or are over. */
+  /** Sends each affected node its current faults once, after the given faults have started or ended. */
   #tell(changed: readonly Acting[]): void {
     const { nodes } = this.#world;
     const themselves = new Set<NodeId>();
@@ -225,7 +230,7 @@ export class SimulatedFaults {
     for (const id of themselves) nodes.get(id)?.setFaults(this.#on(id));
   }
 
-  /** Faults that act in the doors of a node. */
+  /** Returns the faults on a node's inbound links. */
   #behind(node: NodeId): ActingFault[] {
     const faults: ActingFault[] = [];
     for (const { inbound } of this.#acting.values()) {
@@ -251,7 +256,7 @@ export class SimulatedFaults {
   }
 }
 
-/** A fault on links, split by the receivers in whose doors it acts. */
+/** Splits a link fault by receiver, because each receiver's filter applies its own part. */
 function inboundOf(id: FaultId, fault: LinkFault): ReadonlyMap<NodeId, ActingFault> {
   const atDoor = asDoorFault(fault);
   if (atDoor === undefined) return new Map();

@@ -32,7 +32,7 @@ import { Streams } from './streams.ts';
 import { Timeline } from './timeline.ts';
 import { Timetable } from './timetable.ts';
 
-/** A run of one schedule: a cluster with its clients in virtual time. */
+/** The simulation of one schedule: a cluster and its clients in virtual time. */
 export class Simulation {
   readonly timeline = new Timeline();
   readonly journal: Journal;
@@ -40,7 +40,7 @@ export class Simulation {
   readonly streams: Streams;
   readonly nodes = new Map<NodeId, SimNode>();
   readonly clients: Clients;
-  /** Every fault, whoever asked for it. */
+  /** All faults of the run, whether from the schedule or from a command. */
   readonly book: SimulatedFaults;
   readonly protocol: AnyProtocol;
   readonly #schedule: Schedule;
@@ -51,7 +51,7 @@ export class Simulation {
   #calmNs: Nanoseconds = 0;
   #options: ProtocolOptions;
 
-  /** @param failed a node's own rules were broken: what it threw */
+  /** @param failed Called with the error when a node fails, for example on a violated invariant. */
   constructor(
     schedule: Schedule,
     listener: JournalListener,
@@ -112,7 +112,9 @@ export class Simulation {
     });
   }
 
-  /** Everybody comes up; what is scheduled is scheduled. `simulated`: of a scenario that somebody performs here. */
+  /**
+   * Starts all nodes and clients and schedules the actions. Pass `simulated` if the run performs a scenario.
+   */
   start(simulated?: SimulatedScenario): void {
     const { voters, clients, actions } = this.#schedule;
     this.record({
@@ -127,10 +129,10 @@ export class Simulation {
   }
 
   /**
-   * A client with connections of its own. An attempt without an answer for `attemptNs` has it ask another node as
-   * well; an operation ends after the time of `attemptsMax` of them.
+   * Adds a client with its own connections. It also tries another node after `attemptNs` without a reply, and
+   * an operation times out after `attemptsMax` times that long.
    *
-   * @param ring the nodes that a client of version 1 asks, all voters of the first configuration unless told
+   * @param ring The nodes that a version 1 client tries. Defaults to the initial voters.
    */
   addClient(plan: ClientPlan, ring = this.#schedule.voters): SimClient | OldClient {
     const random = this.streams.of(`client ${plan.id}`);
@@ -156,7 +158,7 @@ export class Simulation {
     return new SimClient(plan, session, this.timeline, this.resolve);
   }
 
-  /** Faults are over: the network does its duty from now on, and what was under way is lost. */
+  /** Ends all faults and makes the network reliable from now on. Messages in flight are dropped. */
   calm(): void {
     this.#calmNs = this.timeline.nowNs;
     this.#timetable.close();
@@ -165,7 +167,7 @@ export class Simulation {
     this.links.calm();
   }
 
-  /** The options that nodes go by that start now. */
+  /** The options for a node that starts now. */
   get options(): ProtocolOptions {
     return this.#options;
   }
@@ -173,7 +175,7 @@ export class Simulation {
   readonly votersNeeded = (voters: number): number =>
     this.protocol.options.votersNeeded(this.#options, voters);
 
-  /** The node of the highest term among those that think they lead. */
+  /** The unpaused node with the highest term that believes it is the leader. */
   get leader(): SimNode | undefined {
     let leader: SimNode | undefined;
     let term = -1;
@@ -186,7 +188,7 @@ export class Simulation {
     return leader;
   }
 
-  /** @see NodeRef */
+  /** Resolves a {@link NodeRef} to a node id. */
   readonly resolve = (ref: NodeRef): NodeId => {
     if (!ref.startsWith('@')) return ref;
     const { voters } = this.#schedule;
@@ -199,7 +201,7 @@ export class Simulation {
 
   #lastLab = { source: 'lab', incarnation: 1, seq: 0, atNs: 0, step: 0 };
 
-  /** Records what the supervisor does and sees. */
+  /** Records an event on behalf of the lab. */
   readonly record = (payload: EventPayload, cause?: EventId): EventId => {
     const head = this.#lab.record(payload, 0, cause);
     this.#lastLab = head;
@@ -218,7 +220,7 @@ export class Simulation {
     }
   };
 
-  /** A node that knows nobody comes up on an empty disk, unless there is one of that name. */
+  /** Starts a new node with an empty disk and no configuration, unless a node with that name exists. */
   join(id: NodeId, cause?: EventId): void {
     if (this.nodes.has(id)) return;
     const node = this.#add(id, EMPTY_CONFIGURATION);
@@ -226,7 +228,7 @@ export class Simulation {
     node.start(cause);
   }
 
-  /** Every node goes by other options from now on, those that start later included. */
+  /** Changes the options of all nodes, including those that start later. */
   setOptions(changes: OptionChanges, cause: EventId): void {
     this.#options = changedOptions(this.#options, changes);
     for (const node of this.nodes.values()) node.operator({ kind: 'set-options', options: changes }, cause);

@@ -3,12 +3,13 @@ import type { EventHead, EventPayload, Nanoseconds } from '../../trace/model/eve
 import type { StablePhase } from '../schedule/schedule.ts';
 import type { RunFinding } from './finding.ts';
 
-/** Who writes during a stable phase. */
+/** The name of the client that writes during the stable phase. */
 export const PROBE = 'probe';
 
 /**
- * What a stable phase promises: a commit within a bound, and after it no change of leader, once elections that were under way are over:
- * within another bound leadership lasts as long as is asked. Where somebody may rightly disturb, the commit is all.
+ * Checks liveness in the stable phase. A write must commit within one time bound. Within a second bound,
+ * pending elections must end, and the leader must then remain unchanged for a set time. If a node may
+ * legitimately disrupt the leader, only the commit is required.
  */
 export class StableLiveness {
   readonly #plan: StablePhase;
@@ -17,7 +18,7 @@ export class StableLiveness {
   #leader: NodeId | undefined;
   #changes = 0;
   #committed = false;
-  /** Since a write was committed under the leader that leads now. */
+  /** When the first write was committed under the current leader. */
   #settledNs: Nanoseconds | undefined;
 
   constructor(plan: StablePhase, healthy: readonly NodeId[], isCalm: boolean) {
@@ -26,7 +27,7 @@ export class StableLiveness {
     this.#isCalm = isCalm;
   }
 
-  /** When everything promised will have been seen, or is overdue, as far as is known now. */
+  /** The time by which all liveness conditions will be met or overdue, based on the events so far. */
   get endsNs(): Nanoseconds {
     const { atNs, commitWithinNs, settleWithinNs, calmNs } = this.#plan;
     if (!this.#committed) return atNs + commitWithinNs;
@@ -49,7 +50,7 @@ export class StableLiveness {
     }
   }
 
-  /** The run is over. @returns what is missing */
+  /** Called at the end of the run. Returns the liveness violation, if any. */
   finish(nowNs: Nanoseconds): RunFinding | undefined {
     const { atNs, commitWithinNs, settleWithinNs } = this.#plan;
     const whoever = `though ${this.#healthy} were healthy and connected`;

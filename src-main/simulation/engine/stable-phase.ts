@@ -1,6 +1,7 @@
 /**
- * The end of a run: one random connected majority is healthy and the rest is crashed, cut off, or bridged, which is when liveness can be
- * asked for. A full heal would hide what only a partial one shows.
+ * The final phase of a run, in which liveness is checked. A random majority is healthy and connected, and the
+ * other nodes are crashed, isolated or partly connected. Healing everything would hide bugs that show only
+ * under a partial failure.
  */
 import { isJoint, isVoter } from '../../consensus/members.ts';
 import type { NodeId } from '../../consensus/replica.ts';
@@ -15,11 +16,14 @@ import type { Simulation } from './simulation.ts';
 
 export interface StableOutcome {
   readonly healthy: readonly NodeId[];
-  /** Nobody can rightly disturb the leader once there is one. */
+  /** True if no node may legitimately disrupt an elected leader. */
   readonly isCalm: boolean;
 }
 
-/** Begins it. @returns undefined when nothing can be asked for: no majority is left on real disks, or nothing bounds how long elections take */
+/**
+ * Starts the stable phase. Returns undefined if liveness cannot be required, because no quorum has intact
+ * disks or elections have no time bound.
+ */
 export function beginStablePhase(
   simulation: Simulation,
   plan: StablePhase,
@@ -49,7 +53,8 @@ export function beginStablePhase(
     simulation.book.inject({ type: 'partition', links: [...cuts], shape: 'the rest set aside' }, cause);
   const asksFirst = 'preVote' in options && options.preVote;
   if (!asksFirst && !agree(nodes, healthy)) return undefined;
-  // A removed node that does not know it stands for election again and again, unless others are loyal to their leader.
+  // A node that does not know it was removed keeps starting elections, which disrupts the leader unless the
+  // others use leader stickiness.
   const isQuiet =
     configurations.every((configuration) => !isJoint(configuration)) &&
     configurations.length === 1 &&
@@ -58,8 +63,9 @@ export function beginStablePhase(
 }
 
 /**
- * Whether the healthy work by one configuration. Without PreVote, one that has not heard of a voter stands for election in term after
- * term, cannot win, and refuses whom it does not ask, for as long as its timeouts happen to come first.
+ * True if all healthy nodes use the same configuration. Otherwise, without PreVote, a node that does not know
+ * of a voter can keep starting elections that it cannot win, and block others for as long as its timer fires
+ * first.
  */
 function agree(nodes: ReadonlyMap<NodeId, SimNode>, healthy: ReadonlySet<NodeId>): boolean {
   const known = new Set<string>();
@@ -71,7 +77,10 @@ function agree(nodes: ReadonlyMap<NodeId, SimNode>, healthy: ReadonlySet<NodeId>
   return known.size === 1;
 }
 
-/** Leaves out one node after another, in random order, as long as a majority remains and luck has it. */
+/**
+ * Picks a random quorum. It removes nodes in random order while a quorum remains, and may stop early at
+ * random.
+ */
 function drawMajority(
   dice: Dice,
   ids: readonly NodeId[],
@@ -87,7 +96,10 @@ function drawMajority(
   return healthy;
 }
 
-/** Links that carry nothing any more: all of the node's, but that a bridged one reaches some of the majority. */
+/**
+ * Returns the links to block for an unhealthy node. That is all of its links, except that a bridged node
+ * still reaches part of the majority.
+ */
 function drawCuts(
   dice: Dice,
   id: NodeId,

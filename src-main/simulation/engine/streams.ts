@@ -1,7 +1,7 @@
 import { randomStream } from '../../node/random.ts';
 import { streamSeed } from '../../node/stream-seed.ts';
 
-/** Uniform in [0, 1). */
+/** Returns a uniform random number in [0, 1). */
 export type Stream = () => number;
 
 interface Issued {
@@ -11,8 +11,8 @@ interface Issued {
 }
 
 /**
- * The random streams of a run, one a purpose (`link n1 n2`, `client c1`), each a function of the run's seed and its name alone: what
- * one of them is used for changes nothing that another one gives.
+ * The random streams of a run, one per purpose (such as `link n1 n2` or `client c1`). Each depends only on
+ * the run's seed and its name, so using one stream never affects another.
  */
 export class Streams {
   #seed: number;
@@ -28,7 +28,7 @@ export class Streams {
     return () => issued.draw();
   }
 
-  /** Everything goes on by the luck of another seed. */
+  /** Switches all streams to a new seed from this point on. */
   reseed(seed: number): void {
     this.#seed = seed;
     for (const issued of this.#issued) issued.draw = this.#draw(issued.purpose, issued.number);

@@ -4,24 +4,24 @@ export type Task = () => void;
 
 interface Appointment {
   readonly atNs: Nanoseconds;
-  /** Where two fall at the same time, the one made first comes first. */
+  /** Breaks ties, so that tasks for the same time run in the order in which they were scheduled. */
   readonly order: number;
   readonly task: Task;
 }
 
-/** Virtual time: a queue of what happens when. Nothing else in a simulation moves time on. */
+/** The event queue that drives virtual time. Nothing else in a simulation advances the time. */
 export class Timeline {
   #nowNs: Nanoseconds = 0;
   #order = 0;
-  /** A binary heap, the next appointment first. */
+  /** A binary min-heap, with the earliest task first. */
   readonly #heap: Appointment[] = [];
 
-  /** Nanoseconds since the run's start, an integer. */
+  /** Whole nanoseconds since the start of the run. */
   get nowNs(): Nanoseconds {
     return this.#nowNs;
   }
 
-  /** Has `task` run at that time, or at once when it is over. */
+  /** Schedules `task` for the given time, or for now if that time has passed. */
   at(atNs: Nanoseconds, task: Task): void {
     const appointment = { atNs: Math.max(Math.round(atNs), this.#nowNs), order: ++this.#order, task };
     this.#heap.push(appointment);
@@ -32,7 +32,7 @@ export class Timeline {
     this.at(this.#nowNs + ns, task);
   }
 
-  /** Runs the next appointment, if it is not later than `untilNs`. @returns whether there was one */
+  /** Runs the next task if it is due by `untilNs`. Returns false if there is no such task. */
   next(untilNs: Nanoseconds): boolean {
     const first = this.#heap[0];
     if (first === undefined || first.atNs > untilNs) {

@@ -1,4 +1,6 @@
-/** When what a schedule plans is asked for. The fault book does what is asked of it, and nodes obey operators. */
+/**
+ * Executes a schedule's actions at their planned times, by injecting faults and sending operator commands.
+ */
 import type { OptionChanges } from '../../consensus/protocols.ts';
 import type { NodeId, OperatorInput } from '../../consensus/replica.ts';
 import type { EventId, EventPayload } from '../../trace/model/events.ts';
@@ -17,22 +19,22 @@ export interface TimetableWorld {
   readonly oldFaults: OldFaults;
   readonly nodes: ReadonlyMap<NodeId, SimNode>;
   readonly resolve: (node: NodeRef) => NodeId;
-  /** The leader, as an operator would find out; undefined while nobody leads. */
+  /** Returns the current leader as an operator would see it, or undefined if there is none. */
   readonly leader: () => SimNode | undefined;
-  /** Whether a majority of real disks is left without that node's. */
+  /** True if a quorum with intact disks remains without this node's disk. */
   readonly mayLose: (node: SimNode) => boolean;
-  /** Makes a node that is in no configuration. */
+  /** Starts a node that is not in any configuration. */
   readonly join: (id: NodeId, cause: EventId) => void;
-  /** Every node goes by other options. */
+  /** Changes the options of all nodes. */
   readonly setOptions: (changes: OptionChanges, cause: EventId) => void;
-  /** All that is random goes on by another seed. */
+  /** Switches all randomness to a new seed. */
   readonly reseed: (seed: number) => void;
   readonly record: (payload: EventPayload, cause?: EventId) => EventId;
 }
 
 type Of<K extends Action['kind']> = Action & { readonly kind: K };
 
-/** An operator who finds no leader tries again so often, after so long. */
+/** How many times, and at what interval, an operator command is tried while its target is unavailable. */
 const ASKED_MAX = 8;
 const ASK_AGAIN_NS = 40e6;
 
@@ -48,7 +50,7 @@ export class Timetable {
     for (const action of actions) this.#world.timeline.at(action.atNs, () => this.#act(action));
   }
 
-  /** Asks for nothing any more, unless a fork reopens it. */
+  /** Stops executing actions, unless a fork resumes them. */
   close(): void {
     this.#isClosed = true;
   }
@@ -92,7 +94,7 @@ export class Timetable {
     if (refused === undefined) book.inject(fault, cause, forNs, 'death');
   }
 
-  /** No protocol survives the loss of a majority's disks, so no schedule takes one away. */
+  /** Rejects a disk wipe that would leave no quorum with intact disks, which no protocol can survive. */
   #endangered(fault: Fault): string | undefined {
     if (fault.type !== 'wiped-disk') return undefined;
     const node = this.#world.nodes.get(fault.node);
@@ -124,7 +126,7 @@ export class Timetable {
     }
   }
 
-  /** A node that is added is known by the disk that it has. */
+  /** Resolves a membership change. An added node is registered with its current disk. */
   #change({
     kind,
     node: ref,

@@ -4,13 +4,13 @@ import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { Timeline } from './timeline.ts';
 
 /**
- * The clock of one machine: it shows another time than the others from the beginning and may run faster or slower. It goes on
+ * The clock of one simulated machine. It starts with its own offset, may run fast or slow, and keeps running
  * while the node is down.
  */
 export class MachineClock {
   readonly #timeline: Timeline;
   #rate = 1;
-  /** The time it showed at `#sinceNs`. */
+  /** The clock's reading at `#sinceNs`. */
   #shown: Milliseconds;
   #sinceNs: Nanoseconds = 0;
 
@@ -23,54 +23,60 @@ export class MachineClock {
     return this.#shown + ((this.#timeline.nowNs - this.#sinceNs) / 1e6) * this.#rate;
   }
 
-  /** From now on it runs at `rate` times real time. */
+  /** Makes the clock run at `rate` times real time from now on. */
   drift(rate: number): void {
     this.#shown = this.now();
     this.#sinceNs = this.#timeline.nowNs;
     this.#rate = rate;
   }
 
-  /** Jumps ahead. */
+  /** Moves the clock forward. */
   step(ms: Milliseconds): void {
     this.#shown += ms;
   }
 
-  /** The first moment at which it shows `at` or more, if it goes on as it does; never before now. */
+  /**
+   * Returns the earliest time, not before now, at which the clock will read at least `at` at its current
+   * rate.
+   */
   whenShows(at: Milliseconds): Nanoseconds {
     const { nowNs } = this.#timeline;
     const ahead = at - this.now();
     if (ahead <= 0) return nowNs;
-    // A frozen clock never gets there; whoever starts it again sets the alarm again.
+    // A frozen clock never gets there. The alarm is set again when the clock resumes.
     return this.#rate === 0 ? Infinity : nowNs + Math.max(1, Math.ceil((ahead / this.#rate) * 1e6));
   }
 }
 
-/** A clock as one incarnation reads it, with or without faults. */
+/** A clock as one incarnation reads it, including any faults. */
 export interface ReadableClock {
   now(): Milliseconds;
-  /** The first moment at which it shows `at` or more, or ought to be asked again; never before now; Infinity while it stands still. */
+  /**
+   * Returns the earliest time, not before now, at which the clock reads at least `at` or should be asked
+   * again. Returns Infinity while it is frozen.
+   */
   whenShows(at: Milliseconds): Nanoseconds;
 }
 
-/** One incarnation's use of its machine's clock: the alarm and the turns that drive the host. */
+/** The host's clock for one incarnation. It schedules the alarm and the turns that drive the host. */
 export class VirtualClock implements Clock {
   readonly #timeline: Timeline;
   readonly #machine: ReadableClock;
   readonly #turn: () => void;
   readonly #turnNs: Nanoseconds;
   #deadline: Milliseconds | undefined;
-  /** When the earliest alarm under way goes off. */
+  /** When the earliest pending alarm fires. */
   #alarmNs = Infinity;
-  /** The deadline it was set for. */
+  /** The deadline for which that alarm was set. */
   #alarmFor: Milliseconds = Infinity;
   #turnAsked = false;
-  /** The reading is kept for the moment it was made at: a turn takes no time and asks often. */
+  /** The time of the cached reading. A turn takes no virtual time and reads the clock often. */
   #readNs: Nanoseconds = -1;
   #shown: Milliseconds = 0;
 
   /**
-   * @param turn runs the host, if the node still lives
-   * @param turnNs from something arriving to the turn that takes it in
+   * @param turn Runs the host, if the node is still alive.
+   * @param turnNs The delay between an input arriving and the turn that processes it.
    */
   constructor(timeline: Timeline, machine: ReadableClock, turnNs: Nanoseconds, turn: () => void) {
     this.#timeline = timeline;
@@ -88,7 +94,10 @@ export class VirtualClock implements Clock {
     return this.#shown;
   }
 
-  /** A deadline that moves away keeps its alarm: when that goes off early, it is set again. Heartbeats move one all the time. */
+  /**
+   * Sets the deadline. If it moves later, as it does on every heartbeat, the existing alarm is kept and
+   * re-armed when it fires.
+   */
   alarm(at: Milliseconds | undefined): void {
     this.#deadline = at;
     if (at !== undefined && at < this.#alarmFor) this.#set(at, this.#machine.whenShows(at));
@@ -107,7 +116,7 @@ export class VirtualClock implements Clock {
     this.#timeline.after(this.#turnNs, this.#turnNow);
   }
 
-  /** The machine's clock runs differently now. */
+  /** Recomputes the alarm after the machine's clock has changed. */
   reset(): void {
     this.#readNs = -1;
     this.#alarmNs = Infinity;
@@ -125,7 +134,8 @@ export class VirtualClock implements Clock {
     this.#alarmNs = Infinity;
     this.#alarmFor = Infinity;
     if (this.#deadline === undefined) return;
-    // Rounding may put the moment a trifle too early; asked again at once, a clock that drifts would say the same for ever.
+    // Rounding can make the alarm slightly early. Advance by at least 1 ns, or a drifting clock would give
+    // the same answer forever.
     if (this.now() < this.#deadline)
       this.#set(this.#deadline, Math.max(this.#timeline.nowNs + 1, this.#machine.whenShows(this.#deadline)));
     else this.#turn();

@@ -4,13 +4,13 @@ import type { ConfigurationEntry } from '../../consensus/status.ts';
 import type { LogIndex, Persist, Row, SnapshotMark, StorageId } from '../../consensus/replica.ts';
 import { DISK_FACTS, type DiskFacts } from '../../node/disk/disk-facts.ts';
 
-/** One disk with what is durable on it. It outlives the incarnations that write to it. */
+/** A simulated disk and its durable contents. It outlives the incarnations that write to it. */
 export class VirtualDisk {
   readonly storageId: StorageId;
   readonly #protocol: ProtocolId;
   #facts: DiskFacts;
   #spaces = new Map<string, Map<number, Row>>();
-  /** What was synced last, while it reports as synced what is not. */
+  /** The rows that are really synced, while the disk is lying about fsync. */
   #synced: readonly Row[] | undefined;
 
   constructor(storageId: StorageId, protocol: ProtocolId) {
@@ -23,17 +23,17 @@ export class VirtualDisk {
     return this.#facts;
   }
 
-  /** From now on nothing is synced, whatever is reported. */
+  /** Stops syncing, while still reporting writes as durable. */
   lie(): void {
     this.#synced ??= this.rows;
   }
 
-  /** Everything is synced again. */
+  /** Syncs everything and stops lying. */
   sync(): void {
     this.#synced = undefined;
   }
 
-  /** What was reported and not synced is gone. */
+  /** Discards the writes that were reported as durable but not synced. */
   losePower(): void {
     const rows = this.#synced;
     if (rows === undefined) return;
@@ -43,25 +43,25 @@ export class VirtualDisk {
     this.#facts.load(rows);
   }
 
-  /** By space and key. */
+  /** All rows, ordered by space and key. */
   get rows(): Row[] {
     const rows: Row[] = [];
     for (const space of this.#spaces.values()) rows.push(...space.values());
     return rows.sort((left, right) => compare(left.space, right.space) || left.key - right.key);
   }
 
-  /** The entry of the newest snapshot that the log relies on; 0 without one. */
+  /** The index of the latest snapshot, which the log depends on, or 0 if there is none. */
   get snapshotIndex(): LogIndex {
     return indexOfMark(this.#spaces.get('snapshot')?.get(0));
   }
 
-  /** Images older than this entry's are needed by nobody, not even if the power goes. */
+  /** The index of the oldest snapshot that may still be needed, even after a power loss. */
   get oldestNeeded(): LogIndex {
     if (this.#synced === undefined) return this.snapshotIndex;
     return indexOfMark(this.#synced.find(({ space }) => space === 'snapshot'));
   }
 
-  /** The newest configuration that the log or the snapshot holds; undefined if they hold none. */
+  /** The latest configuration in the log or the snapshot, or undefined if there is none. */
   get configuration(): ConfigurationEntry | undefined {
     let newest: Row | undefined;
     for (const row of this.#spaces.get('log')?.values() ?? []) {
@@ -78,7 +78,7 @@ export class VirtualDisk {
     return { index, configuration };
   }
 
-  /** The rows become durable, all of them. */
+  /** Makes a batch of writes durable atomically. */
   absorb(batch: readonly Persist[]): void {
     for (const persist of batch) {
       for (const { space, from, to } of persist.deletes) this.#delete(space, from, to);

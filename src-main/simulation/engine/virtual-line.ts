@@ -5,11 +5,11 @@ import type { Link, Links } from './links.ts';
 import type { Timeline } from './timeline.ts';
 import type { VirtualClientLink } from './virtual-network.ts';
 
-/** The process of a node, as clients reach it. */
+/** A node process as clients see it. */
 export interface Callee {
   readonly id: NodeId;
   readonly alive: boolean;
-  /** Told when a process begins or ends. */
+  /** The connections to notify when the process starts or exits. */
   readonly callers: Set<Caller>;
   request(request: Request): void;
 }
@@ -19,18 +19,18 @@ export interface Caller {
   nodeEnded(): void;
 }
 
-/** One connection, from the moment both ends know of it. */
+/** One established connection. */
 interface Connection {
-  /** The process at the other end has ended, which is noticed here a little later. */
+  /** True once the process at the other end has exited. The client notices slightly later. */
   isBroken: boolean;
 }
 
-/** At least so long after its end a process is missed. */
+/** The minimum time until a client notices that a process has exited. */
 const NOTICED_NS = 200_000;
 
 /**
- * A client's line to a simulated node. It behaves as TCP does while a process pauses, dies or comes back; besides, its links may lose
- * or delay a request or an answer, which to the client is silence.
+ * A client's connection to a simulated node. It behaves like TCP when the process pauses, dies or restarts.
+ * Its links may also lose or delay a request or a reply, which the client sees as no response.
  */
 export class VirtualLine implements ClientLine, Caller {
   readonly #from: string;
@@ -39,10 +39,10 @@ export class VirtualLine implements ClientLine, Caller {
   readonly #links: Links;
   readonly #events: ClientLineEvents;
   #connection: Connection | undefined;
-  /** Made with the first request: a client never speaks to most nodes. */
+  /** Created on the first request, because a client never contacts most nodes. */
   #ways: { readonly there: Link; readonly back: Link } | undefined;
 
-  /** @param from the client's name, which its links go by */
+  /** @param from The client's name, which identifies its links. */
   constructor(from: string, node: Callee, timeline: Timeline, links: Links, events: ClientLineEvents) {
     this.#from = from;
     this.#node = node;
@@ -99,7 +99,7 @@ export class VirtualLine implements ClientLine, Caller {
     this.#events.up();
   }
 
-  /** The end of a connection arrives after everything that was sent over it, stragglers excepted. */
+  /** The close arrives after all data sent on the connection, except stragglers. */
   nodeEnded(): void {
     const connection = this.#connection;
     if (connection === undefined) return;

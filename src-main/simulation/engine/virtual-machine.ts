@@ -6,10 +6,12 @@ import type { VirtualDisk } from './virtual-disk.ts';
 
 const IMAGES_KEPT = 2;
 
-/** The part of a state machine that outlives an incarnation: the images, which are durable, and the state as it was stored. */
+/**
+ * The part of a state machine that outlives an incarnation: the durable snapshot images and the stored state.
+ */
 export class StoredState {
   readonly images = new Map<LogIndex, Uint8Array>();
-  /** Stored together with its applied index, but not synced: a power loss takes it. */
+  /** The state with its applied index. It is not synced, so a power loss discards it. */
   store: KeyValueStore;
   readonly #sessions: boolean;
 
@@ -18,12 +20,15 @@ export class StoredState {
     this.store = new KeyValueStore(sessions);
   }
 
-  /** Restores the snapshot of `index`, on which the log relies, if the process died before it did. */
+  /** Restores the snapshot at `index`, which the log depends on, if the process died before doing so. */
   catchUp(index: LogIndex): void {
     if (this.store.applied < index) this.loseStore(index);
   }
 
-  /** Back to the image of `index`, or to nothing if that is 0: everything after it comes from the log again. */
+  /**
+   * Resets the state to the snapshot at `index`, or to empty if that is 0. Later entries are applied again
+   * from the log.
+   */
   loseStore(index: LogIndex): void {
     this.store = new KeyValueStore(this.#sessions);
     const image = this.images.get(index);
@@ -31,14 +36,14 @@ export class StoredState {
   }
 }
 
-/** The key-value store as the host's state machine, with images in memory. */
+/** The key-value store as the simulated host's state machine, with snapshot images in memory. */
 export class VirtualMachine implements Machine {
   readonly #stored: StoredState;
   readonly #disk: VirtualDisk;
   readonly #isHeld: () => boolean;
   readonly #failpoints: Failpoints;
 
-  /** @param isHeld entries wait for now */
+  /** @param isHeld Returns true while applying entries is suspended. */
   constructor(stored: StoredState, disk: VirtualDisk, isHeld: () => boolean, failpoints: Failpoints) {
     this.#stored = stored;
     this.#disk = disk;
@@ -100,7 +105,10 @@ export class VirtualMachine implements Machine {
     return image.length;
   }
 
-  /** Images older than the one that the log relies on may be on their way to somebody, few of them; one not yet applied waits to be restored. */
+  /**
+   * Stores an image and prunes the oldest. A few older images are kept for transfers in progress, and one
+   * that is ahead of the state is kept until it is restored.
+   */
   #keep(index: LogIndex, image: Uint8Array): void {
     const { images, store } = this.#stored;
     images.set(index, image);
