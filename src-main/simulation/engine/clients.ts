@@ -41,7 +41,7 @@ export class Clients {
       clock: this.clock,
       connect: ({ id }, events) => {
         const node = nodes.get(id);
-        if (node === undefined) throw new Error(`there is no node ${id} to connect to`);
+        if (node === undefined) throw new Error(`cannot connect to unknown node ${id}`);
         return new VirtualLine(name, node, timeline, links, events);
       },
       members: addressesOf(fromAnywhere([...nodes.keys()], random)),

@@ -66,7 +66,7 @@ export function notSimulated(fault: NodeFault): string | undefined {
     case 'full-disk':
     case 'bit-rot':
     case 'stale-disk':
-      return `The simulation has no ${fault.type}; it needs real disks.`;
+      return `The simulation does not support ${fault.type}, which needs real disks.`;
     default:
       return undefined;
   }

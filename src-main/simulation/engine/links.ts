@@ -79,11 +79,11 @@ export class Link {
    * message is dropped.
    */
   carry(arrive: Task): string | undefined {
-    if (this.#cuts > 0) return 'the link is cut';
+    if (this.#cuts > 0) return 'the link is blocked';
     const random = this.#random;
     const quality = this.#faults[this.#faults.length - 1] ?? this.#usual;
     const { delayNs, loss, duplicate, straggle } = quality;
-    if (loss > 0 && !this.#calm && random() < loss) return 'lost on the way';
+    if (loss > 0 && !this.#calm && random() < loss) return 'lost in transit';
     let delay = delayNs.min + random() * (delayNs.max - delayNs.min);
     if (straggle > 0 && !this.#calm && random() < straggle) {
       delay *= 1 + random() * (STRAGGLER_TIMES - 1);

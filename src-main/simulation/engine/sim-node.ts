@@ -219,7 +219,7 @@ export class SimNode implements Callee {
   stop(cause?: EventId): void {
     const life = this.#life;
     if (life?.lifetime.paused === true) this.resume(cause);
-    life?.recorder.record({ kind: 'node-stopped', reason: 'asked to by the lab' }, 0);
+    life?.recorder.record({ kind: 'node-stopped', reason: 'stopped by the lab' }, 0);
     this.#end('stopped', false, cause);
   }
 

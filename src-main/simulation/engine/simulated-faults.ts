@@ -111,7 +111,7 @@ export class SimulatedFaults {
   release(id: NodeId, which: WhichHeld, how: ReleaseHow, cause?: EventId): number {
     const node = this.#node(id);
     if (!node.running)
-      throw new Refused(`${id} is ${node.alive ? 'paused' : 'down'} and cannot release anything.`);
+      throw new Refused(`${id} is ${node.alive ? 'paused' : 'down'} and cannot release held messages.`);
     return node.release(which, how, cause);
   }
 

@@ -211,8 +211,8 @@ export class Simulation {
   readonly #receive = (to: NodeId, envelope: Envelope, link: Link, sentNs: Nanoseconds): void => {
     const node = this.nodes.get(to);
     if (node === undefined) return;
-    if (sentNs < this.#calmNs) node.drop(envelope, 'lost when the network was mended');
-    else if (link.isCut) node.drop(envelope, 'the link is cut');
+    if (sentNs < this.#calmNs) node.drop(envelope, 'lost when the network was healed');
+    else if (link.isCut) node.drop(envelope, 'the link is blocked');
     else {
       const reason = link.lostWith(sentNs);
       if (reason === undefined) node.arrive(envelope);

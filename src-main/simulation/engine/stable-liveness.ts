@@ -53,12 +53,12 @@ export class StableLiveness {
   /** Called at the end of the run. Returns the liveness violation, if any. */
   finish(nowNs: Nanoseconds): RunFinding | undefined {
     const { atNs, commitWithinNs, settleWithinNs } = this.#plan;
-    const whoever = `though ${this.#healthy} were healthy and connected`;
+    const whoever = `although ${this.#healthy} were healthy and connected`;
     if (!this.#committed && nowNs >= atNs + commitWithinNs)
       return liveness(nowNs, `no commit within ${inMs(commitWithinNs)}, ${whoever}`);
     const isRestless = this.#committed && this.#isCalm && this.#settledNs === undefined;
     if (!isRestless || nowNs < atNs + settleWithinNs) return undefined;
-    const text = `${this.#changes} changes of leader within ${inMs(settleWithinNs)}, the last to ${this.#leader ?? 'nobody'}, ${whoever}`;
+    const text = `${this.#changes} leader changes within ${inMs(settleWithinNs)} (last leader: ${this.#leader ?? 'none'}), ${whoever}`;
     return liveness(nowNs, text);
   }
 }

@@ -50,7 +50,7 @@ export function beginStablePhase(
     else if (nodes.get(id)?.alive === true) simulation.book.inject({ type: 'kill', node: id }, cause);
   });
   if (cuts.size > 0)
-    simulation.book.inject({ type: 'partition', links: [...cuts], shape: 'the rest set aside' }, cause);
+    simulation.book.inject({ type: 'partition', links: [...cuts], shape: 'unhealthy nodes isolated' }, cause);
   const asksFirst = 'preVote' in options && options.preVote;
   if (!asksFirst && !agree(nodes, healthy)) return undefined;
   // A node that does not know it was removed keeps starting elections, which disrupts the leader unless the

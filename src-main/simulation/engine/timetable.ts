@@ -99,7 +99,7 @@ export class Timetable {
     if (fault.type !== 'wiped-disk') return undefined;
     const node = this.#world.nodes.get(fault.node);
     if (node === undefined || this.#world.mayLose(node)) return undefined;
-    return `A majority needs the disk of ${fault.node}.`;
+    return `The disk of ${fault.node} is needed for a quorum.`;
   }
 
   #operate(command: PlannedCommand, attempts: number): void {

@@ -58,7 +58,7 @@ export class VirtualLine implements ClientLine, Caller {
   start(): void {
     this.#node.callers.add(this);
     if (this.#node.alive) this.nodeBegan();
-    else this.#events.down(`nobody listens at ${this.#node.id}`);
+    else this.#events.down(`${this.#node.id} is not listening`);
   }
 
   send(requests: readonly ClientRequest[]): { sent: number; reason: string } | undefined {
@@ -106,7 +106,7 @@ export class VirtualLine implements ClientLine, Caller {
     connection.isBroken = true;
     this.#timeline.at(Math.max(this.#timeline.nowNs + NOTICED_NS, this.#ways?.back.lastNs ?? 0), () => {
       if (connection !== this.#connection) return;
-      this.#close('the process has ended');
+      this.#close('the process has exited');
       if (this.#node.alive) this.nodeBegan();
     });
   }

@@ -99,9 +99,9 @@ export class VirtualMachine implements Machine {
 
   restoreSnapshot(index: LogIndex): number {
     const image = this.#stored.images.get(index);
-    if (image === undefined) throw new Error(`there is no image of entry ${index} on this disk`);
+    if (image === undefined) throw new Error(`this disk has no snapshot at entry ${index}`);
     const flaw = this.#stored.store.restore([image]);
-    if (flaw !== undefined) throw new Error(`the image of entry ${index} is damaged: ${flaw}`);
+    if (flaw !== undefined) throw new Error(`the snapshot at entry ${index} is damaged: ${flaw}`);
     return image.length;
   }
 
