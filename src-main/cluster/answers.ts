@@ -1,8 +1,8 @@
-/** Answers that are waited for, by what they answer. */
+/** Tracks pending responses by request key. */
 export class Answers<T> {
   readonly #waiting = new Map<string, (answer: T) => void>();
 
-  /** Resolves with the answer, or with undefined after `msMax` if that is said. */
+  /** Waits for the response to a request. If `msMax` is given, it resolves with undefined after that time. */
   of(question: string, msMax?: number): Promise<T | undefined> {
     return new Promise((resolve) => {
       const finish = (answer: T | undefined): void => {

@@ -1,4 +1,4 @@
-/** Asks a process of its own to compare a closed trace with what the nodes' disks hold. */
+/** Runs a separate process that compares a closed trace with the nodes' disks. */
 import type { AuditRequest, Audited, FromAudit } from '../node/audit/audit-messages.ts';
 import { Child } from './child.ts';
 import type { Reaper } from './reaper.ts';
@@ -6,13 +6,16 @@ import type { Reaper } from './reaper.ts';
 export type { Audited } from '../node/audit/audit-messages.ts';
 
 export interface AuditOptions {
-  /** It is to say when each write was acknowledged; true unless said. */
+  /** Whether to report the acknowledgement time of each write. Defaults to true. */
   readonly times?: boolean;
-  /** Hears of the process. */
+  /** Called with the pid of the audit process. */
   readonly spawned?: (pid: number) => void;
 }
 
-/** `disks` are the nodes' folders; no node may be running. Rejects when a disk or the trace cannot be read. */
+/**
+ * Audits the nodes' folders in `disks`. No node may be running. Rejects if a disk or the trace cannot be
+ * read.
+ */
 export async function auditDisks(
   traceFile: string,
   disks: readonly string[],

@@ -1,4 +1,7 @@
-/** Has a process of its own check a trace: it may be from elsewhere, and takes its time. */
+/**
+ * Checks a trace in a separate process, because the trace may be untrusted and the check can take a long
+ * time.
+ */
 import { statSync } from 'node:fs';
 import type { Interpretation } from '../checks/histories/interpret.ts';
 import type { JudgeLimits } from '../checks/judge/judge.ts';
@@ -15,14 +18,14 @@ import type { Reaper } from './reaper.ts';
 export type { TraceCheck } from '../checks/model/verdict.ts';
 
 export interface CheckingOptions {
-  /** The trace was recorded elsewhere, and nothing in it is believed. */
+  /** True if the trace is external and must not be trusted. */
   readonly foreign?: boolean;
-  /** While somebody waits at a window: it takes no more than its share of the machine, and an end at any rate. */
+  /** If true, the check's memory and time are limited, for interactive use. */
   readonly bounded?: boolean;
-  /** How a history from elsewhere is to be judged, if not by the model that fits. */
+  /** How to interpret an external history, if not with the model that fits it best. */
   readonly asked?: Interpretation;
   readonly tell?: (progress: CheckProgress) => void;
-  /** Ends the process; the promise rejects then. */
+  /** Kills the process, which rejects the promise. */
   readonly signal?: AbortSignal;
 }
 
@@ -32,7 +35,10 @@ const RSS_BYTES_MAX = 2_048 * MIB;
 const MS_MAX_AT_LEAST = 180_000;
 const MS_PER_MIB_MAX = 1_000;
 
-/** Rejects with a sentence when the file is no trace or cannot be read, and when the check took too much. */
+/**
+ * Checks a trace file. Rejects with a user-facing message if the file is not a readable trace or the check
+ * exceeds its limits.
+ */
 export async function checkTraceFile(
   file: string,
   reaper: Reaper,
@@ -74,7 +80,7 @@ function limitsFor(file: string): ProcessLimits {
   return { rssBytesMax: RSS_BYTES_MAX, cpuMsMax: 2 * wallMsMax, wallMsMax };
 }
 
-/** What the rules found, and what the clients saw that no single copy could have shown them. */
+/** Combines the results of the rule checks and the linearizability check into one verdict. */
 export function verdictOf({ rules, linearizability }: TraceCheck): RunVerdict {
   const { verdict, operations, reason, explanation, evidence } = linearizability;
   const isFlawed = verdict === 'not-linearizable';

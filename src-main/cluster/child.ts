@@ -1,4 +1,4 @@
-/** A forked process of the lab: how it is started, heard and ended. */
+/** Starts a child process of the lab, exchanges messages with it and stops it. */
 import { fork, type ChildProcess, type Serializable } from 'node:child_process';
 import { childEntry, type ChildKind } from './children.ts';
 import { compileCacheFolder } from './compile-cache.ts';
@@ -7,7 +7,7 @@ import type { Reaper } from './reaper.ts';
 export interface ChildExit {
   code: number | null;
   signal: NodeJS.Signals | null;
-  /** The last line it wrote to standard error. */
+  /** The last line that the process wrote to standard error, or its last uncaught error. */
   lastWords: string | undefined;
 }
 
@@ -23,21 +23,21 @@ export function wasKilled(
 }
 
 export interface ChildLimits {
-  /** It ends itself when what it keeps in V8's heap needs more. */
+  /** The V8 heap limit in MiB. The process exits if it needs more. */
   heapMibMax?: number;
-  /** Switches of V8. */
+  /** V8 flags. */
   flags?: readonly string[];
-  /** What becomes of its standard output. */
+  /** What to do with the process's standard output. */
   stdout?: 'ignore' | 'inherit';
 }
 
 const STDERR_BYTES_KEPT = 8_192;
-/** How long a child may take until it says that it is ready; a slow machine starts nine in a row. */
+/** How long a child may take to report that it is ready. A slow machine may have to start nine in a row. */
 export const READY_MS_MAX = 30_000;
 
 /**
- * One child process. `In` is what it says to the lab, `Out` what the lab says to it (`serialization: 'advanced'`).
- * The same binary runs it: plain Node, or Electron as Node.
+ * One child process. `In` is the type of its messages to the lab, and `Out` the type of the lab's messages to
+ * it (`serialization: 'advanced'`). It runs on the same binary as the lab: Node.js, or Electron in Node mode.
  */
 export class Child<In extends { kind: string }, Out extends { kind: string }> {
   readonly pid: number;
@@ -64,11 +64,11 @@ export class Child<In extends { kind: string }, Out extends { kind: string }> {
         ...process.env,
         ELECTRON_RUN_AS_NODE: '1',
         NODE_OPTIONS: '',
-        // No child speaks TLS, and some versions of Node read these certificates at every start.
+        // No child uses TLS, and some Node.js versions load these certificates on every start.
         NODE_EXTRA_CA_CERTS: undefined,
       },
     });
-    // Perhaps nobody waits for its start any more.
+    // Avoid an unhandled rejection if the caller has stopped waiting for the start.
     this.#start.promise.catch(() => undefined);
     const pid = this.#process.pid;
     this.exited = new Promise((resolve) => {
@@ -95,7 +95,7 @@ export class Child<In extends { kind: string }, Out extends { kind: string }> {
     return !this.#ended && this.#process.exitCode === null && this.#process.signalCode === null;
   }
 
-  /** Silently does nothing once the child has gone: its exit tells the story. */
+  /** Sends a message. It does nothing if the child has exited, which `exited` reports. */
   send(message: Out): void {
     if (this.#process.connected) this.#process.send(message as Serializable, () => undefined);
   }
@@ -104,7 +104,7 @@ export class Child<In extends { kind: string }, Out extends { kind: string }> {
     this.#process.kill(signal);
   }
 
-  /** Resolves with its exit; kills it after `graceMs`. */
+  /** Waits for the process to exit, and kills it after `graceMs`. */
   async leave(graceMs: number): Promise<ChildExit> {
     const timer = setTimeout(() => this.signal('SIGKILL'), graceMs);
     try {
@@ -114,17 +114,17 @@ export class Child<In extends { kind: string }, Out extends { kind: string }> {
     }
   }
 
-  /** It has said that it is ready. */
+  /** Marks the child as ready. */
   ready(): void {
     this.#start.resolve(undefined);
   }
 
-  /** It has said why it cannot start. */
+  /** Marks the start as failed, with the error that the child reported. */
   refuse(error: Error): void {
     this.#start.reject(error);
   }
 
-  /** Resolves once it is ready; rejects with why not, or that it said nothing for so long. */
+  /** Resolves once the child is ready. Rejects if it fails to start or is not ready within `msMax`. */
   async started(msMax = READY_MS_MAX): Promise<void> {
     let timer: NodeJS.Timeout | undefined;
     const silent = new Promise<never>((_, reject) => {
@@ -151,7 +151,7 @@ export class Child<In extends { kind: string }, Out extends { kind: string }> {
 
   #lastWords(): string | undefined {
     const lines = this.#stderr.split('\n').filter((line) => line.trim() !== '');
-    // The sentence of an uncaught error is the line that starts with its name; below it stands the stack.
+    // For an uncaught error, use the line that starts with the error's name, not the stack trace below it.
     return lines.findLast((line) => /^\w*Error\b/.test(line)) ?? lines.at(-1);
   }
 }

@@ -3,19 +3,19 @@ import type { Answer, ClientLink, Envelope, Network, Parcel } from '../../node/h
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { Link, Links } from './links.ts';
 
-/** The size of a message's head; the bodies of entries and snapshots come on top. */
+/** The estimated size of a message header. Entries and snapshot data are added to it. */
 const HEAD_BYTES = 64;
 const ENTRY_BYTES = 24;
 
-/** Where messages go that arrive at a node. */
+/** Handles a message that arrives at a node. */
 export type Receive = (to: NodeId, envelope: Envelope, link: Link, sentNs: Nanoseconds) => void;
 
-/** The way back to a client that has asked something. */
+/** The return path to a client that has sent a request. */
 export interface VirtualClientLink extends ClientLink {
   answer(answer: Answer): void;
 }
 
-/** One incarnation's way to the others. */
+/** The simulated network of one incarnation. */
 export class VirtualNetwork implements Network {
   readonly #id: NodeId;
   readonly #links: Links;
@@ -43,7 +43,7 @@ export class VirtualNetwork implements Network {
   }
 
   answer(client: ClientLink, answer: Answer): void {
-    // Every client of a run is one of these.
+    // In a simulation, every client link is a `VirtualClientLink`.
     (client as VirtualClientLink).answer(answer);
   }
 
@@ -57,7 +57,7 @@ export class VirtualNetwork implements Network {
   }
 
   flush(): void {
-    // Messages are under way as soon as they are taken.
+    // Nothing to flush: messages are in flight as soon as they are sent.
   }
 }
 

@@ -7,7 +7,7 @@ import type { Stream } from './streams.ts';
 import type { Timeline } from './timeline.ts';
 import type { VirtualDisk } from './virtual-disk.ts';
 
-/** The power goes at a commit; `kept`: whether that was on the disk already. */
+/** A power loss during a commit. `kept` is true if the commit had already reached the disk. */
 export interface LostPower {
   readonly kept: boolean;
   readonly die: () => void;
@@ -18,7 +18,10 @@ export interface WriteTime {
   readonly max: Nanoseconds;
 }
 
-/** One incarnation's way to its disk. A write takes its time, and is durable when that is over whatever the process does meanwhile. */
+/**
+ * Writes to a simulated disk for one incarnation. A write takes time and then becomes durable, even if the
+ * process is paused in the meantime.
+ */
 export class VirtualWriter implements Disk {
   readonly #timeline: Timeline;
   readonly #disk: VirtualDisk;
@@ -60,7 +63,7 @@ export class VirtualWriter implements Disk {
     this.#timeline.after(takes, () => {
       if (this.#underWay !== batch) return;
       this.#underWay = undefined;
-      // A stopped process has handed it over already.
+      // A paused process has already passed the write to the operating system.
       if (this.#lifetime.paused) this.#disk.absorb(batch);
       else this.#lifetime.run(() => this.#commit(batch));
       this.#lifetime.run(() => this.#written(batch, done));
@@ -89,7 +92,10 @@ export class VirtualWriter implements Disk {
     return this.#disk.facts.copy();
   }
 
-  /** The process has died: a write under way reached the page cache or did not, and a power loss takes it anyhow. */
+  /**
+   * Called when the process dies. A write in flight may or may not have reached the page cache, and a power
+   * loss always discards it.
+   */
   end(power: boolean): void {
     const batch = this.#underWay;
     this.#underWay = undefined;

@@ -1,25 +1,30 @@
-/** How a schedule is forked, and what came of it. */
+/** The request to fork a simulated run, and its result. */
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { RunHeader } from '../../trace/trace-messages.ts';
 import type { Schedule } from '../schedule/schedule.ts';
 
-/** Run the schedule, write its trace, and see that it is the other one up to the moment. */
+/**
+ * Asks to run the schedule, write its trace, and verify that it matches the original up to the fork point.
+ */
 export interface ForkSimulation {
   kind: 'fork';
-  /** The trace of the run that is forked. */
+  /** The trace of the original run. */
   traceFile: string;
   atNs: Nanoseconds;
   schedule: Schedule;
   header: RunHeader;
-  /** Where the new trace goes: into a folder that is there for it alone, and is removed with whatever else is left in it. */
+  /**
+   * The path of the new trace. It must be in a dedicated folder, which is later removed with any leftover
+   * files.
+   */
   file: string;
 }
 
 export interface ForkedSimulation {
-  /** Events up to the moment, the same in both traces. */
+  /** The number of events up to the fork point, which are the same in both traces. */
   sameEvents: number;
   events: number;
   endedNs: Nanoseconds;
-  /** The rule that broke after the moment; null: none did. */
+  /** The rule violation after the fork point, or null if there was none. */
   finding: { rule: string; text: string } | null;
 }

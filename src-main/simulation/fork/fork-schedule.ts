@@ -1,30 +1,34 @@
 /**
- * The schedule of a run that is another one's up to a moment and goes on differently from there. Whatever a schedule does after a moment
- * has no part in what happens before it, so that the two runs are the same up to there, event for event.
+ * Builds a schedule that matches another up to a fork point and then diverges. Later actions cannot affect
+ * earlier events, so the two runs are identical up to that point.
  */
 import { changedOptions } from '../../consensus/protocol-record.ts';
 import { protocolNamed, type OptionChanges, type ProtocolOptions } from '../../consensus/protocols.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { Action, ForkOrigin, Schedule, StablePhase } from '../schedule/schedule.ts';
 
-/** How a fork goes on. What is left out goes on as it did. */
+/** How a fork differs from the original run. Omitted fields are unchanged. */
 export interface Continuation {
   readonly options?: OptionChanges;
-  /** Instead of what was scheduled after the moment; each must come after it. */
+  /** Replaces the actions after the fork point. Each must come after that point. */
   readonly actions?: readonly Action[];
-  /** The seed of everything random. */
+  /** The new seed for all randomness. */
   readonly seed?: number;
-  /** How long it goes on at least. */
+  /** The minimum duration after the fork point. */
   readonly forNs?: Nanoseconds;
 }
 
-/** How long a fork goes on after the last of its actions, unless told. */
+/** The default time that a fork keeps running after its last action. */
 export const AFTERWARDS_NS = 2e9;
 
-/** @throws RangeError with a sentence that says why it cannot go on like that */
+/**
+ * Returns the schedule of the forked run.
+ *
+ * @throws RangeError with a user-facing message if the continuation is invalid.
+ */
 export function forkSchedule(schedule: Schedule, from: ForkOrigin, continuation: Continuation): Schedule {
   const { options, actions: instead, seed, forNs } = continuation;
-  // Everything of the moment itself belongs to what was.
+  // Events at exactly the fork time belong to the original run.
   const forkNs = from.atNs + 1;
   const rules = protocolNamed(schedule.protocol).options;
   const flaw =
@@ -61,7 +65,7 @@ export function forkSchedule(schedule: Schedule, from: ForkOrigin, continuation:
   };
 }
 
-/** The options that the nodes went by at that moment. */
+/** Returns the options that were in effect at the given time. */
 function optionsAt({ options, actions }: Schedule, atNs: Nanoseconds): ProtocolOptions {
   return actions.reduce(
     (now, action) =>
@@ -70,7 +74,10 @@ function optionsAt({ options, actions }: Schedule, atNs: Nanoseconds): ProtocolO
   );
 }
 
-/** The stable phase that is still asked for: none where somebody acts in the midst of it; with longer bounds where timers are longer. */
+/**
+ * Returns the fork's stable phase. It is dropped if an action falls within it, and its bounds grow with the
+ * election timeout.
+ */
 function stableAfter(
   { stable, options: before }: Schedule,
   lastNs: Nanoseconds,

@@ -1,10 +1,18 @@
-/** Forks a simulated run: replays it up to the moment, goes on otherwise, and writes all of it as a trace. */
+/**
+ * Forks a simulated run: replays it up to the fork point, continues with the changes, and writes the whole
+ * run as a trace.
+ */
 import path from 'node:path';
 import { writeSimulatedTrace } from '../write-trace.ts';
 import type { ForkedSimulation, ForkSimulation } from './fork-request.ts';
 import { demandSamePrefix } from './same-prefix.ts';
 
-/** @throws ReplayMismatch if the replay is not what was recorded, and an error for the user if the run ended before the moment */
+/**
+ * Runs a forked schedule and writes its trace.
+ *
+ * @throws ReplayMismatch if the replay differs from the recording.
+ * @throws Error with a user-facing message if the run ended before the fork point.
+ */
 export async function forkTrace(request: ForkSimulation): Promise<ForkedSimulation> {
   const { traceFile, atNs, schedule, header, file } = request;
   const { finding, events, endedNs } = await writeSimulatedTrace(schedule, file, header, path.dirname(file));

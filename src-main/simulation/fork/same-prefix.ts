@@ -1,15 +1,16 @@
-/** Whether two traces hold the same events up to a moment. */
+/** Compares the events of two traces up to a given time. */
 import { eventId, type EventId, type Nanoseconds } from '../../trace/model/events.ts';
 import { TraceConnection } from '../../trace/reader/connection.ts';
 
 const COLUMNS = 'source, incarnation, seq, at_ns, step, cause, kind, body';
 
-/** This version cannot reproduce the recorded run. The message is a sentence that says where the replay differs. */
+/** Thrown if this version cannot reproduce the recorded run. The message says where the replay differs. */
 export class ReplayMismatch extends Error {}
 
 /**
- * @returns how many events they share, all of them up to the moment
- * @throws ReplayMismatch if an event differs
+ * Checks that two traces have the same events up to `atNs`, and returns the number of those events.
+ *
+ * @throws ReplayMismatch if an event differs.
  */
 export function demandSamePrefix(recorded: string, replayed: string, atNs: Nanoseconds): number {
   const same = samePrefix(recorded, replayed, atNs);
@@ -19,13 +20,16 @@ export function demandSamePrefix(recorded: string, replayed: string, atNs: Nanos
   );
 }
 
-/** @returns how many events they share, all of them up to the moment; or the first one in which they differ */
+/**
+ * Returns the number of events up to `atNs` if they are all the same, and otherwise the id of the first one
+ * that differs.
+ */
 function samePrefix(recorded: string, replayed: string, atNs: Nanoseconds): number | EventId {
-  // It may be a copy that has no name: of a trace whose last write was interrupted.
+  // The connection may open an unnamed copy of the trace, if its last write was interrupted.
   const trace = new TraceConnection(recorded, { anyVersion: true });
   const { database } = trace;
   try {
-    // Like the first one, it is only read.
+    // The attached trace is read-only, like the main one.
     database.prepare('ATTACH ? AS replayed').run(replayed);
     const here = `SELECT ${COLUMNS} FROM replayed.event WHERE at_ns <= :atNs`;
     const there = `SELECT ${COLUMNS} FROM main.event WHERE at_ns <= :atNs AND source <> 'recorder'`;

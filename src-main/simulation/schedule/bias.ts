@@ -1,6 +1,6 @@
 /**
- * What a schedule needs so that a planted bug has a chance to show (the column "needs" of the list of bugs): options that do not
- * hide it, and the faults that bring it out. Everything else stays drawn.
+ * Biases schedule generation so that a planted bug can show up: options that do not mask it, and faults that
+ * trigger it (the "needs" column in the list of bugs). Everything else stays random.
  */
 import type { ProtocolId, ProtocolOptions, Protocols } from '../../consensus/protocols.ts';
 import { PLANTED_BUGS, plantedBugsOf, type PlantedBug } from '../../node/planted-bugs.ts';
@@ -19,7 +19,7 @@ import {
 } from './patterns.ts';
 import type { Action, Environment, LinkQuality, Rest } from './schedule.ts';
 
-/** What a transaction holds is a matter of real disks. */
+/** The planted bugs that can be simulated. `applied-not-atomic` needs real disk transactions. */
 export type Bug = Exclude<PlantedBug, 'applied-not-atomic'>;
 
 export const BUGS: readonly Bug[] = PLANTED_BUGS.filter(isSimulated);
@@ -33,26 +33,26 @@ function isSimulated(bug: PlantedBug): bug is Bug {
 }
 
 export interface Bias {
-  /** Voters of the first configuration. */
+  /** The possible numbers of initial voters. */
   readonly nodes?: readonly number[];
   readonly options?: Partial<ProtocolOptions>;
   readonly environment?: Partial<Environment>;
-  /** Weights of the usual faults; those not named keep theirs. */
+  /** The weights of the fault kinds. Kinds that are not listed keep their defaults. */
   readonly weights?: Partial<Readonly<Record<FaultKind, number>>>;
-  /** Usual faults at most, besides the pattern. */
+  /** The maximum number of random faults in addition to the pattern. */
   readonly actionsMax?: number;
-  /** How long faults act, in times of the longest election timeout. */
+  /** The length of the fault phase, as a multiple of the maximum election timeout. */
   readonly timeouts?: number;
   readonly rest?: Rest;
-  /** Share of calls that read, and whom they ask. */
+  /** The fraction of calls that are reads, and whether calls often go to a random node. */
   readonly reads?: { readonly share: number; readonly anyNode: boolean };
-  /** How long clients wait for an answer, in times of the longest election timeout. */
+  /** How long clients wait for a reply, as a multiple of the maximum election timeout. */
   readonly patience?: number;
-  /** Faults that belong together. */
+  /** Generates a scripted sequence of related faults. */
   readonly pattern?: (setting: FaultSetting, chaosNs: Nanoseconds) => readonly Action[];
 }
 
-/** Nothing for a bug that the protocol cannot have. */
+/** Returns the bias for a planted bug, or an empty bias if the protocol does not have that bug. */
 export function biasOf(protocol: ProtocolId, bug: Bug): Bias {
   const biases: Readonly<Partial<Record<Bug, Bias>>> = BIASES[protocol];
   return biases[bug] ?? {};
@@ -60,7 +60,7 @@ export function biasOf(protocol: ProtocolId, bug: Bug): Bias {
 
 type BugOf<Id extends ProtocolId> = Protocols[Id]['bug'] | 'retry-applies-twice';
 
-/** Elections come and go without a word beside the paper's. */
+/** Plain elections as in the Raft paper, with no extensions. */
 const BARE = { preVote: false, checkQuorum: false, priorities: {} } as const;
 const NO_SNAPSHOTS = { snapshotEveryEntries: 10_000 } as const;
 const NOTHING_ELSE: Readonly<Record<FaultKind, number>> = {
@@ -213,7 +213,7 @@ const PAXOS_BIASES: Readonly<Record<BugOf<'paxos'>, Bias>> = {
   'retry-applies-twice': { environment: { clientLinks: LOSSY } },
 };
 
-/** Nobody leads: proposers meet by themselves when clients ask several nodes. */
+/** Basic Paxos has no leader, so proposers conflict naturally when clients contact several nodes. */
 const BASIC_PAXOS_BIASES: Readonly<Record<BugOf<'basic-paxos'>, Bias>> = {
   'accept-below-promise': { weights: { links: 4 } },
   'accept-keeps-promise': { weights: { links: 6 } },

@@ -1,6 +1,6 @@
 import type { Stream } from '../engine/streams.ts';
 
-/** Choices drawn from one stream. */
+/** Makes random choices from one stream. */
 export class Dice {
   readonly #random: Stream;
 
@@ -16,19 +16,19 @@ export class Dice {
     return min + this.#random() * (max - min);
   }
 
-  /** Both ends included. */
+  /** Returns a random integer from `min` to `max`, inclusive. */
   whole(min: number, max: number): number {
     return min + Math.floor(this.#random() * (max - min + 1));
   }
 
-  /** @throws RangeError when there is nothing to pick from */
+  /** Returns a random item. Throws a RangeError if the list is empty. */
   pick<T>(list: readonly T[]): T {
     const picked = list[Math.floor(this.#random() * list.length)];
     if (picked === undefined) throw new RangeError('nothing to pick from');
     return picked;
   }
 
-  /** `count` of them, all if there are fewer, in the order they were drawn. */
+  /** Returns `count` distinct items in random order, or all items if there are fewer. */
   sample<T>(list: readonly T[], count: number): T[] {
     const left = [...list];
     const drawn: T[] = [];
@@ -37,7 +37,10 @@ export class Dice {
     return drawn;
   }
 
-  /** One of the names, as likely as its weight says. @throws RangeError when all weights are 0 */
+  /**
+   * Returns a random key, with a probability proportional to its weight. Throws a RangeError if all weights
+   * are 0.
+   */
   weighted<K extends string>(weights: Readonly<Record<K, number>>): K {
     const entries = Object.entries(weights) as [K, number][];
     const total = entries.reduce((sum, [, weight]) => sum + weight, 0);

@@ -1,4 +1,4 @@
-/** Faults of links, processes, disks and clocks, drawn one at a time. */
+/** Generates individual random faults on links, processes, disks and clocks. */
 import { underLeader } from '../../consensus/log-options.ts';
 import type { ProtocolOptions } from '../../consensus/protocols.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
@@ -13,15 +13,15 @@ import {
 import type { Dice } from './dice.ts';
 import type { Action, NodeRef } from './schedule.ts';
 
-/** The cluster that faults are drawn for. */
+/** The cluster for which faults are generated. */
 export interface FaultSetting {
   readonly dice: Dice;
   readonly options: ProtocolOptions;
-  /** `@0` to the last: everybody of the first configuration, the leader first. */
+  /** References to all initial voters, starting with `@0` for the leader. */
   readonly everybody: readonly NodeRef[];
-  /** Where a node of the protocol can be made to die. */
+  /** The crash points that the protocol supports. */
   readonly deathPoints: readonly DeathPoint[];
-  /** The longest election timeout. */
+  /** The maximum election timeout. */
   readonly timeoutNs: Nanoseconds;
 }
 
@@ -90,12 +90,15 @@ function drawCuts({ dice, everybody }: FaultSetting, shape: Shape): LinkName[] {
   }
 }
 
-/** Nothing goes from one side to the other. */
+/** Returns all links between two groups of nodes, in both directions. */
 export function between(left: readonly NodeRef[], right: readonly NodeRef[]): LinkName[] {
   return [...linksBetween(left, right), ...linksBetween(right, left)];
 }
 
-/** Links that are slow, lose, repeat or reorder messages, or several of these: a fault each, so that a schedule can be rid of one alone. */
+/**
+ * Generates delay, loss, replay or reordering on links. Each is a separate fault, so that shrinking can
+ * remove one at a time.
+ */
 export function drawLinks(setting: FaultSetting, atNs: Nanoseconds): Action[] {
   const { dice, everybody, timeoutNs } = setting;
   const all = allLinks(everybody);
@@ -113,7 +116,7 @@ export function drawLinks(setting: FaultSetting, atNs: Nanoseconds): Action[] {
   return faults.map((fault) => faultAt(atNs, fault, forNs));
 }
 
-/** Dead at once, at a point of its work, or with the power: that takes what was not synced. */
+/** Generates a kill: immediate, at a crash point, or with a power loss that discards unsynced data. */
 export function drawKill(setting: FaultSetting, atNs: Nanoseconds): Action[] {
   const { dice, deathPoints } = setting;
   const node = drawNode(setting, 0.5);
@@ -143,7 +146,10 @@ export function drawSlowDisk(setting: FaultSetting, atNs: Nanoseconds): Action[]
   return [faultAt(atNs, { type: 'slow-disk', node, write }, duration(setting, 0.5, 3))];
 }
 
-/** Within the bound that leases rest on, if there are any; else a clock may also freeze or jump ahead. */
+/**
+ * Generates a clock fault. With lease reads, it stays within the drift bound. Otherwise, the clock may also
+ * freeze or jump forward.
+ */
 export function drawClock(setting: FaultSetting, atNs: Nanoseconds): Action[] {
   const { dice, options } = setting;
   const { clockDriftBound: bound, reads } = underLeader(options);
@@ -169,18 +175,18 @@ export function uniform(minNs: Nanoseconds, maxNs: Nanoseconds): Distribution {
   return { kind: 'uniform', minMs: milliseconds(minNs), maxMs: milliseconds(maxNs) };
 }
 
-/** To the microsecond, and never nothing. */
+/** Converts nanoseconds to milliseconds, rounded to the microsecond and at least one microsecond. */
 export function milliseconds(ns: Nanoseconds): number {
   return Math.max(1, Math.round(ns / 1e3)) / 1e3;
 }
 
-/** The leader as likely as `leaderShare` says. */
+/** Picks a node, which is the leader with probability `leaderShare`. */
 export function drawNode({ dice, everybody }: FaultSetting, leaderShare: number): NodeRef {
   const [leader = '@0', ...others] = everybody;
   return others.length === 0 || dice.chance(leaderShare) ? leader : dice.pick(others);
 }
 
-/** From `min` to `max` times the longest election timeout. */
+/** Returns a random duration from `min` to `max` times the maximum election timeout. */
 export function duration({ dice, timeoutNs }: FaultSetting, min: number, max: number): Nanoseconds {
   return Math.round(timeoutNs * dice.between(min, max));
 }

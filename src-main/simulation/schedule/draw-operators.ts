@@ -1,4 +1,7 @@
-/** Draws the work of operators: membership changes in all forms, often several that belong together, and single commands. */
+/**
+ * Generates random operator actions: single commands, and membership changes of all kinds, often as a related
+ * sequence.
+ */
 import type { NodeId } from '../../consensus/replica.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import { duration, drawNode, faultAt, type FaultSetting } from './draw-faults.ts';
@@ -16,7 +19,9 @@ type Form =
 
 type Transition = 'auto' | 'simple' | 'joint' | 'joint-explicit';
 
-/** Actions that change who takes part, the first at `atNs`. `spare` names a node that is in no configuration. */
+/**
+ * Generates membership changes, starting at `atNs`. `spare` names a node that is not in any configuration.
+ */
 export function drawMembership(setting: FaultSetting, atNs: Nanoseconds, spare: NodeId): Action[] {
   const { dice, everybody } = setting;
   const form = dice.weighted<Form>({
@@ -96,8 +101,8 @@ function change(atNs: Nanoseconds, list: readonly Change[], transition: Transiti
 }
 
 /**
- * A disk is replaced by an empty one: the node may come back only as a learner, so an operator removes it, adds it as one and
- * promotes it.
+ * Generates a disk wipe. The node can rejoin only as a learner, so an operator usually removes it, adds it as
+ * a learner and promotes it.
  */
 export function drawWipe(setting: FaultSetting, atNs: Nanoseconds, node: NodeId): Action[] {
   const { dice } = setting;

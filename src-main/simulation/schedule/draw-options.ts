@@ -6,7 +6,10 @@ import type { Dice } from './dice.ts';
 
 type OptionDraw = (dice: Dice, voters: readonly NodeId[], given: Partial<ProtocolOptions>) => ProtocolOptions;
 
-/** Defaults hide bugs, so every option is drawn. What is given stays as it is. */
+/**
+ * The option generator of each protocol. Every option is randomized, because defaults can hide bugs. Given
+ * options are kept.
+ */
 export const OPTION_DRAWS: Readonly<Record<ProtocolId, OptionDraw>> = {
   raft: drawRaftOptions,
   paxos: drawPaxosOptions,
@@ -75,14 +78,14 @@ function drawBasicPaxosOptions(
     ...timers,
     ...{ maxEntriesPerMessage, maxBytesPerMessage, maxUncommittedBytes },
     ...drawAcceptors(dice, voters.length),
-    // Without a pause nobody promises that anything is ever chosen.
+    // Without backoff, there is no guarantee that any value is ever chosen.
     backOffMs: dice.pick([20, 50, 50, 200]),
   };
   const quorums = 'quorums' in given ? { prepare: 0, accept: 0, ...given.quorums } : drawn.quorums;
   return PROTOCOLS['basic-paxos'].options.resolve({ ...drawn, ...given, quorums });
 }
 
-/** Both kinds of Paxos have these. */
+/** Generates the options that both Paxos variants share. */
 function drawAcceptors(dice: Dice, voters: number) {
   return {
     overlapPersistence: dice.chance(0.7),
@@ -94,13 +97,13 @@ function drawAcceptors(dice: Dice, voters: number) {
   };
 }
 
-/** Just enough of each to overlap, or one more. */
+/** Generates quorum sizes that overlap by one or two nodes. */
 function drawQuorums(dice: Dice, voters: number): Quorums {
   const accept = dice.whole(1, voters);
   return { accept, prepare: Math.min(voters, voters - accept + dice.pick([1, 1, 2])) };
 }
 
-/** What is given may not go with what was drawn: then that gives way. */
+/** Adjusts the generated options where they conflict with the given ones. */
 function sound<Options extends LogOptions>(drawn: Options, given: Partial<ProtocolOptions>): Options {
   if (!('reads' in given || 'checkQuorum' in given)) return drawn;
   if (given.checkQuorum === false && given.reads === undefined && drawn.reads === 'lease')

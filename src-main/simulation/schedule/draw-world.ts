@@ -7,7 +7,10 @@ import type { ClientPlan, Environment, LinkQuality, PlannedCall } from './schedu
 
 const MS = 1e6;
 
-/** Delays are mild beside the election timeout: without faults a leader is found soon. */
+/**
+ * Generates the fault-free environment. Delays are small relative to the election timeout, so a leader is
+ * elected quickly.
+ */
 export function drawEnvironment(dice: Dice, options: ProtocolOptions): Environment {
   const timeoutNs = options.electionTimeoutMs.min * MS;
   const slowest = timeoutNs / dice.between(15, 60);
@@ -32,15 +35,15 @@ export function drawEnvironment(dice: Dice, options: ProtocolOptions): Environme
   };
 }
 
-/** How calls are drawn, where it is laid down. */
+/** Overrides for how client calls are generated. */
 export interface CallHabits {
-  /** Share of calls that read, and whom they ask. */
+  /** The fraction of calls that are reads, and whether calls often go to a random node. */
   readonly reads?: { readonly share: number; readonly anyNode: boolean };
-  /** How long clients wait for an answer, in times of the longest election timeout. */
+  /** How long clients wait for a reply, as a multiple of the maximum election timeout. */
   readonly patience?: number;
 }
 
-/** The calls of all clients, over about `durationNs`. */
+/** Generates the calls of all clients, spread over about `durationNs`. */
 export function drawClients(
   dice: Dice,
   options: ProtocolOptions,
@@ -80,7 +83,7 @@ function drawCall(
 }
 
 function drawRead(dice: Dice, options: ProtocolOptions): ReadHow {
-  // Where nobody leads, nobody can confirm a read.
+  // A leaderless protocol cannot confirm a read without the log.
   if (!('reads' in options)) return dice.weighted<ReadHow>({ stale: 1, lease: 0, 'read-index': 0, log: 6 });
   const { reads } = options;
   return dice.weighted<ReadHow>({

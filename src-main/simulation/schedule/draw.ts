@@ -26,11 +26,11 @@ import { drawClients, drawEnvironment } from './draw-world.ts';
 import { SCHEDULE_FORMAT, SCHEDULE_VERSION } from './schedule.ts';
 import type { Action, Rest, Schedule, StablePhase } from './schedule.ts';
 
-/** Laid down by whoever asks for schedules; everything else is drawn. */
+/** The fixed parameters of a generated schedule. Everything else is random. */
 export interface DrawRequest {
-  /** Raft unless said. */
+  /** Defaults to Raft. */
   readonly protocol?: ProtocolId;
-  /** Voters of the first configuration; drawn from 2 to 7 if not said. */
+  /** The number of initial voters. Defaults to a random number from 2 to 7. */
   readonly nodes?: number;
   readonly options?: Partial<ProtocolOptions>;
   readonly bug?: Bug;
@@ -38,7 +38,7 @@ export interface DrawRequest {
 
 const MS = 1e6;
 
-/** How many voters there are, where nobody says. */
+/** The cluster sizes to pick from by default. Repeated sizes are more likely. */
 export const NODES_DRAWN: readonly number[] = [2, 3, 3, 3, 4, 5, 5, 5, 6, 7];
 
 const USUAL_WEIGHTS: Readonly<Record<FaultKind, number>> = {
@@ -54,7 +54,7 @@ const USUAL_WEIGHTS: Readonly<Record<FaultKind, number>> = {
   operator: 2,
 };
 
-/** The schedule of a seed. The same seed and request give the same schedule. */
+/** Generates the schedule for a seed. The same seed and request always give the same schedule. */
 export function drawSchedule(
   seed: number,
   { protocol = 'raft', nodes, options: given = {}, bug }: DrawRequest = {},
@@ -99,7 +99,7 @@ function drawActions(
   refused: AnyProtocol['refuses'] = {},
 ): Action[] {
   const { dice, timeoutNs } = setting;
-  // Some kinds more, some less, some never: each schedule has its own character.
+  // Randomize the weights and disable some fault kinds, so that schedules differ in character.
   const weights = { ...USUAL_WEIGHTS };
   for (const kind of Object.keys(weights) as FaultKind[]) {
     const usual = bias.weights?.[kind] ?? weights[kind];
@@ -107,7 +107,7 @@ function drawActions(
     weights[kind] = isBiased ? usual : dice.chance(0.25) ? 0 : usual * dice.between(0.3, 1.7);
   }
   if ('change-membership' in refused) weights.membership = 0;
-  // Something is left to be drawn, whatever came out.
+  // Ensure that at least one weight is positive.
   weights.kill += 0.1;
   const count = dice.whole(Math.min(2, bias.actionsMax ?? 2), bias.actionsMax ?? 8);
   const latest = Math.max(timeoutNs, chaosNs - timeoutNs);
@@ -151,7 +151,10 @@ function drawAction(setting: FaultSetting, kind: FaultKind, atNs: number, spare:
   }
 }
 
-/** Bounds follow from the timers: an election that goes wrong takes one timeout, and ten in a row do not go wrong. */
+/**
+ * Generates the stable phase. Its bounds assume that a failed election costs one timeout, and that ten do not
+ * fail in a row.
+ */
 function drawStable(
   dice: Dice,
   options: ProtocolOptions,

@@ -1,4 +1,4 @@
-/** Faults that belong together: the stories behind well-known bugs, told with some freedom in when and to whom. */
+/** Scripted fault sequences that reproduce well-known bugs, with random variation in timing and targets. */
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { Fault } from '../../trace/model/faults/fault.ts';
 import { allLinks } from '../../trace/model/faults/links.ts';
@@ -7,7 +7,7 @@ import type { Action, PlannedCommand, NodeRef } from './schedule.ts';
 
 type Group = readonly NodeRef[];
 
-/** Tells a story: each thing happens some time after the one before. */
+/** Builds a sequence of actions, each timed relative to the previous one. */
 class Story {
   readonly actions: Action[] = [];
   readonly #setting: FaultSetting;
@@ -18,13 +18,13 @@ class Story {
     this.#atNs = this.#time(0.05, 0.2);
   }
 
-  /** Lets `min` to `max` times the longest election timeout go by. */
+  /** Advances the time by `min` to `max` times the maximum election timeout. */
   wait(min: number, max: number): this {
     this.#atNs += this.#time(min, max);
     return this;
   }
 
-  /** Different groups hear nothing of each other, for `min` to `max` times that timeout. */
+  /** Partitions the groups from each other for `min` to `max` times the maximum election timeout. */
   part(groups: readonly Group[], min: number, max: number): this {
     const links = groups.flatMap((group, at) =>
       groups.slice(at + 1).flatMap((other) => between(group, other)),
@@ -36,7 +36,10 @@ class Story {
     return this.fault({ type: 'kill', node }, min, max);
   }
 
-  /** Lasts `min` to `max` times that timeout, of a node that goes down from then on. */
+  /**
+   * Adds a fault that lasts `min` to `max` times the maximum election timeout. If it kills a node, the
+   * duration counts from the node's death.
+   */
   fault(fault: Fault, min: number, max: number): this {
     return this.#add(faultAt(this.#atNs, fault, this.#time(min, max)));
   }
@@ -64,8 +67,9 @@ class Story {
 }
 
 /**
- * Figure 8 of the paper. n1 leads and reaches n2 alone; n5 leads without reaching anybody; n1 leads again and brings its old entry to
- * n3, a majority; n5 comes back with the newer term in its log.
+ * Figure 8 of the Raft paper. n1 leads and replicates only to n2. n5 then leads without reaching any node. n1
+ * leads again and replicates its old entry to n3, which makes a majority. Finally, n5 returns with the newer
+ * term in its log.
  */
 export function figure8(setting: FaultSetting): Action[] {
   const story = new Story(setting).campaign('n1').wait(0.3, 0.8);
@@ -100,7 +104,10 @@ export function figure8(setting: FaultSetting): Action[] {
   return story.actions;
 }
 
-/** Nobody leads; whoever votes loses power before the vote is written, and is back while others still ask. */
+/**
+ * Kills the leader. Each voter then loses power before its vote is written, and restarts while the election
+ * is still running.
+ */
 export function interruptedVotes(setting: FaultSetting): Action[] {
   const story = new Story(setting).wait(1.2, 2);
   for (let round = 0; round < 3; round++) {
@@ -112,7 +119,7 @@ export function interruptedVotes(setting: FaultSetting): Action[] {
   return story.actions;
 }
 
-/** Several stand for election at once, and what they say is slow to arrive. */
+/** Makes several nodes start elections at once, while their messages are delayed and reordered. */
 export function rivalCandidates(setting: FaultSetting): Action[] {
   const { dice, everybody, timeoutNs } = setting;
   const story = new Story(setting).wait(1.2, 2);
@@ -131,8 +138,8 @@ export function rivalCandidates(setting: FaultSetting): Action[] {
 }
 
 /**
- * The bug of single-server changes (Ongaro, raft-dev, 2015-07-10). n1 adds n5 and reaches it alone; n2 leads and removes n1, which n2 and
- * n3 decide; n1 comes back and wins with n4 and n5.
+ * The single-server change bug (Ongaro, raft-dev, 2015-07-10). n1 adds n5 and replicates only to it. n2 then
+ * leads and commits the removal of n1 with n3. Finally, n1 returns and wins with n4 and n5.
  */
 export function competingChanges(setting: FaultSetting): Action[] {
   const story = new Story(setting).campaign('n1').join('n5').wait(0.5, 1);
@@ -157,7 +164,10 @@ export function competingChanges(setting: FaultSetting): Action[] {
   return story.wait(1, 2).campaign('n1').wait(0.3, 0.6).campaign('n1').actions;
 }
 
-/** n1 leads alone and has a long log; the others go through terms in which nothing is written. */
+/**
+ * Isolates the leader n1 while its log grows. The other nodes go through several terms without writing
+ * anything.
+ */
 export function leftBehindWithLongLog(setting: FaultSetting): Action[] {
   const story = new Story(setting).campaign('n1').wait(0.3, 1.5);
   story.part([['n1'], ['n2', 'n3']], 20, 20).wait(0.8, 1.5);
@@ -166,7 +176,7 @@ export function leftBehindWithLongLog(setting: FaultSetting): Action[] {
   return story.actions;
 }
 
-/** The old leader is cut off while another one leads and takes writes. */
+/** Isolates the old leader while a new leader accepts writes. */
 export function readsAtOldLeader(setting: FaultSetting): Action[] {
   const { everybody } = setting;
   const [leader = '@0', ...others] = everybody;
@@ -180,7 +190,7 @@ export function readsAtOldLeader(setting: FaultSetting): Action[] {
   return story.actions;
 }
 
-/** n3 misses what n1 and n2 decide; then n2 loses its disk, and n2 and n3 are among themselves. */
+/** n3 misses what n1 and n2 commit. n2 then loses its disk and is partitioned together with n3. */
 export function wipedVoter(setting: FaultSetting): Action[] {
   const { dice, everybody } = setting;
   const rest = everybody.length === 3 ? ['n3'] : ['n3', 'n4'];
@@ -193,8 +203,8 @@ export function wipedVoter(setting: FaultSetting): Action[] {
 }
 
 /**
- * What a leader proposes takes its time to one of the others. That one misses how the next leader asks for its promise, obeys it all the same,
- * and then hears from the one before.
+ * Delays a leader's proposals to one node. That node misses the next leader's Prepare, follows it anyway, and
+ * then receives the old leader's proposals.
  */
 export function lateFromPredecessor(setting: FaultSetting): Action[] {
   const { dice, everybody, timeoutNs } = setting;
@@ -210,7 +220,10 @@ export function lateFromPredecessor(setting: FaultSetting): Action[] {
   return story.actions;
 }
 
-/** n1 dies when the first of the others has what it proposes, and is back, and a candidate, before anybody takes its place. */
+/**
+ * Kills n1 just after its proposal is sent to the first peer. It restarts and becomes a candidate before
+ * another node takes over.
+ */
 export function diesWhileProposing(setting: FaultSetting): Action[] {
   const { dice } = setting;
   const story = new Story(setting).wait(0.2, 0.5);

@@ -1,10 +1,13 @@
-/** The form of a fault that is planned before anybody knows who will lead: its nodes may be named by their places (see `NodeRef`). */
+/**
+ * The schema of a fault that is planned before the leader is known, so its nodes may be relative references
+ * (see `NodeRef`).
+ */
 import { z } from 'zod';
 import type { NodeId } from '../../consensus/replica.ts';
 import { faultSchema } from '../../trace/model/faults/fault-schema.ts';
 import type { NodeRef } from './schedule.ts';
 
-/** Checked by the form of all faults, each place as a node of its own. */
+/** Validates a planned fault with the ordinary fault schema, treating each reference as a distinct node. */
 export const plannedFaultSchema = z.looseObject({ type: z.string() }).superRefine((fault, context) => {
   const { error } = faultSchema.safeParse(withStandIns(fault));
   for (const { path, message } of error?.issues ?? []) context.addIssue({ code: 'custom', path, message });

@@ -1,4 +1,4 @@
-/** Reads a schedule from a file's text. */
+/** Parses and validates schedule files. */
 import { z } from 'zod';
 import {
   PROTOCOLS,
@@ -95,7 +95,11 @@ const schedule = z.strictObject({
   untilNs: ns,
 });
 
-/** @throws RangeError that says what is wrong, and where */
+/**
+ * Parses a schedule.
+ *
+ * @throws RangeError that says what is wrong and where.
+ */
 export function readSchedule(text: string): Schedule {
   const read = readJson(text, schedule);
   const { resolve } = protocolNamed(read.protocol).options;
@@ -105,7 +109,11 @@ export function readSchedule(text: string): Schedule {
   } as Schedule;
 }
 
-/** Reads actions alone: a list, or a schedule of which only they matter. @throws RangeError that says what is wrong, and where */
+/**
+ * Parses a list of actions, or takes them from a whole schedule.
+ *
+ * @throws RangeError that says what is wrong and where.
+ */
 export function readActions(text: string): Action[] {
   const read = readJson(text, z.union([z.array(action), z.looseObject({ actions: z.array(action) })]));
   return (Array.isArray(read) ? read : read.actions) as Action[];

@@ -1,6 +1,6 @@
 /**
- * A schedule is everything that a simulated run depends on, as data: options, nodes, what the world is like, what clients call, what
- * is done to the cluster when, and how the run ends. The same schedule gives the same trace, bit for bit.
+ * A schedule describes everything that a simulated run depends on: options, nodes, environment, client calls,
+ * timed actions and how the run ends. The same schedule always produces exactly the same trace.
  */
 import type { NodeId } from '../../consensus/replica.ts';
 import type { OptionChanges, ProtocolId, ProtocolOptions } from '../../consensus/protocols.ts';
@@ -10,59 +10,62 @@ import type { Fault } from '../../trace/model/faults/fault.ts';
 import type { OldFault } from '../version-1/actions.ts';
 
 export const SCHEDULE_FORMAT = 'quorum-lab-schedule';
-/** Version 1 said its faults otherwise (`version-1/`); files of it are read and replay as they did. */
+/**
+ * The current schedule format. Version 1 described faults differently (see `version-1/`), and such files
+ * still replay as before.
+ */
 export const SCHEDULE_VERSION = 2;
 
 /**
- * A node by its name, or by its place when the action happens: `@0` is the leader (the first node, if there is none), `@1` the node after
- * it in the order of the first configuration, and so on, round and round.
+ * A node name, or a reference that is resolved when the action runs. `@0` is the leader, or the first node if
+ * there is none. `@1` is the next node in the initial configuration, and so on, wrapping around.
  */
 export type NodeRef = string;
 
-/** How a directed link treats messages. */
+/** The latency and reliability of a directed link. */
 export interface LinkQuality {
   readonly delayNs: { readonly min: Nanoseconds; readonly max: Nanoseconds };
-  /** Share of messages lost, 0..1. */
+  /** The fraction of messages that are lost, from 0 to 1. */
   readonly loss: number;
-  /** Share that arrives twice. */
+  /** The fraction of messages that arrive twice. */
   readonly duplicate: number;
-  /** Share that takes up to ten times as long and may be overtaken. */
+  /** The fraction of messages that take up to ten times as long and may be overtaken. */
   readonly straggle: number;
 }
 
-/** The world while no fault acts. */
+/** The behaviour of links, disks and clocks while no fault is active. */
 export interface Environment {
   readonly links: LinkQuality;
-  /** From client to node and back. What arrives twice counts once there, as over a real connection. */
+  /** The links between clients and nodes. Duplicates are discarded, as on a real connection. */
   readonly clientLinks: LinkQuality;
-  /** How long a write takes; 0 to 0: it is durable at once. */
+  /** How long a write takes. If both bounds are 0, it is durable immediately. */
   readonly writeNs: { readonly min: Nanoseconds; readonly max: Nanoseconds };
-  /** From something arriving to the turn that takes it in. */
+  /** The delay between an input arriving and the turn that processes it. */
   readonly turnNs: Nanoseconds;
-  /** No clock runs faster or slower than real time by more than this share. */
+  /** The maximum fraction by which a clock runs faster or slower than real time. */
   readonly drift: number;
 }
 
 export interface PlannedCall {
-  /** Its id is `client/number`. */
+  /** The operation number. The operation's id is `client/number`. */
   readonly number: number;
-  /** After the client's call before, or the run's start. */
+  /** The delay after the client's previous call, or after the start of the run. */
   readonly afterNs: Nanoseconds;
-  /** A cas expects what the client last read or wrote under the key. */
+  /** The operation. A cas expects the value that the client last read or wrote for the key. */
   readonly call: 'put' | 'get' | 'delete' | 'cas';
   readonly key: string;
-  /** How a get reads. */
+  /** The read mode of a get. */
   readonly read: ReadHow;
-  /** Asked first; the others are found by redirection. */
+  /** The node to try first. Other nodes are found through redirects. */
   readonly node?: NodeRef;
 }
 
 export interface ClientPlan {
   readonly id: string;
   readonly calls: readonly PlannedCall[];
-  /** Another node is asked as well, under the same id, when an answer takes longer than this. */
+  /** If a reply takes longer than this, the operation is also sent to another node with the same id. */
   readonly attemptNs: Nanoseconds;
-  /** Without an answer, the operation ends after so many times `attemptNs`. */
+  /** An unanswered operation times out after this many times `attemptNs`. */
   readonly attemptsMax: number;
 }
 
@@ -70,7 +73,7 @@ export type Change =
   | { readonly kind: 'add-voter' | 'add-learner'; readonly node: NodeRef }
   | { readonly kind: 'remove'; readonly node: NodeRef };
 
-/** An operator's wish, put to whoever leads at that time, or to the node named. */
+/** An operator command, sent to the named node or otherwise to the current leader. */
 export type PlannedCommand =
   | {
       readonly kind: 'change-membership';
@@ -84,54 +87,63 @@ export type PlannedCommand =
 export type Action = { readonly atNs: Nanoseconds } & (
   | {
       readonly kind: 'fault';
-      /** Nodes may be named by their places, at both ends of links as well: `@0>@1`. */
+      /** Nodes may be relative references, including at both ends of a link, as in `@0>@1`. */
       readonly fault: Fault;
-      /** How long it acts; of a fault that takes its node down, how long the node stays down. Absent: until the stable phase. */
+      /**
+       * How long the fault lasts, or how long the node stays down if the fault kills it. If absent, it lasts
+       * until the stable phase.
+       */
       readonly forNs?: Nanoseconds;
     }
   | OldFault
-  /** A node that is in no configuration comes up. */
+  /** Starts a node that is not in any configuration. */
   | { readonly kind: 'join'; readonly node: NodeId }
   | { readonly kind: 'operator'; readonly command: PlannedCommand }
-  /** Every node goes by other options from now on, those that are down once they are up again. */
+  /** Changes the options of all nodes. Nodes that are down use them after they restart. */
   | { readonly kind: 'options'; readonly options: OptionChanges }
-  /** Up to here the run is that of another one, which went on differently. */
+  /** Marks the point at which this run diverges from the run that it was forked from. */
   | {
       readonly kind: 'fork';
       readonly from: ForkOrigin;
-      /** The stable phase, which had begun, is over: faults may begin again, and nothing is asked of the cluster at the end. */
+      /**
+       * True if the fork ends a stable phase that had already started. Faults may then resume, and liveness
+       * is not checked.
+       */
       readonly endsStablePhase: boolean;
-      /** The seed of everything random from here on; absent: as it would have been. */
+      /** The seed for all randomness from here on. If absent, the original random streams continue. */
       readonly seed?: number;
     }
 );
 
-/** The run that another one was forked from, and at which moment of it. */
+/** The original run of a fork, and the time at which it was forked. */
 export interface ForkOrigin {
   readonly runId: string;
   readonly title: string;
   readonly atNs: Nanoseconds;
 }
 
-/** The lot of a node outside the healthy majority. `bridge`: it reaches some of it. */
+/**
+ * What happens to a node outside the healthy majority. With `bridge`, it can still reach part of the
+ * majority.
+ */
 export type Rest = 'crash' | 'cut' | 'bridge';
 
-/** The end of a run: one connected majority is healthy from `atNs` on. */
+/** The final phase of a run. From `atNs` on, one connected majority is healthy. */
 export interface StablePhase {
   readonly atNs: Nanoseconds;
   readonly rest: readonly Rest[];
-  /** Within this time there must be a commit. */
+  /** A write must commit within this time. */
   readonly commitWithinNs: Nanoseconds;
-  /** Within this time a commit must be followed by no change of leader for `calmNs`. */
+  /** Within this time, there must be a commit that is followed by `calmNs` without a leader change. */
   readonly settleWithinNs: Nanoseconds;
   readonly calmNs: Nanoseconds;
-  /** Between two probing writes. */
+  /** The interval between probe writes. */
   readonly probeNs: Nanoseconds;
 }
 
 export interface Schedule {
   readonly format: typeof SCHEDULE_FORMAT;
-  /** Clients of version 1 decide as they did then. */
+  /** The format version. Version 1 schedules use the legacy client. */
   readonly version: 1 | typeof SCHEDULE_VERSION;
   readonly seed: number;
   readonly protocol: ProtocolId;
@@ -140,14 +152,14 @@ export interface Schedule {
   readonly voters: readonly NodeId[];
   readonly environment: Environment;
   readonly clients: readonly ClientPlan[];
-  /** In order of time. */
+  /** Sorted by time. */
   readonly actions: readonly Action[];
   readonly stable: StablePhase | null;
-  /** The run ends here, if not before. */
+  /** The latest time at which the run ends. */
   readonly untilNs: Nanoseconds;
 }
 
-/** Counts what is done to the cluster and what its clients call. */
+/** Counts a schedule's actions and client calls. */
 export function scheduledEvents({ actions, clients }: Schedule): number {
   return actions.length + clients.reduce((calls, client) => calls + client.calls.length, 0);
 }

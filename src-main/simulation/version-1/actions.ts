@@ -1,31 +1,37 @@
-/** Faults as schedules of version 1 say them. Version 2 has `fault` instead; these are read so that saved schedules replay. */
+/**
+ * The fault actions of version 1 schedules. Version 2 uses `fault` instead, and these remain so that saved
+ * schedules still replay.
+ */
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { LinkQuality, NodeRef } from '../schedule/schedule.ts';
 
 /**
- * Where in a turn a node dies: as it hands a message over, before a write, after one is durable and before that is known, before
- * entries are applied, as it answers a client.
+ * Where in a turn a node crashes: on sending a message, before a write, after a write is durable but before
+ * it is reported, before applying entries, or on replying to a client.
  */
 export type OldDeathPoint = 'send' | 'write' | 'written' | 'apply' | 'answer';
 
 type Pair = readonly [from: NodeRef, to: NodeRef];
 
 export type OldFault =
-  /** Directed links that carry nothing. */
+  /** Blocks directed links. */
   | {
       readonly kind: 'partition';
       readonly shape: string;
       readonly cuts: readonly Pair[];
       readonly forNs: Nanoseconds;
     }
-  /** The quality takes the place of the usual one. */
+  /** Overrides the quality of links. */
   | {
       readonly kind: 'links';
       readonly links: readonly Pair[];
       readonly quality: LinkQuality;
       readonly forNs: Nanoseconds;
     }
-  /** At once, or the `nth` time that it comes to the point. With `power` what was not synced is gone. */
+  /**
+   * Kills a node immediately, or the `nth` time that it reaches `point`. If `power` is true, unsynced data is
+   * lost.
+   */
   | {
       readonly kind: 'kill';
       readonly node: NodeRef;
@@ -45,7 +51,7 @@ export type OldFault =
   | {
       readonly kind: 'clock';
       readonly node: NodeRef;
-      /** Times real time; 0: it is frozen. */
+      /** The clock's rate relative to real time. 0 freezes it. */
       readonly rate: number;
       readonly stepMs: number;
       readonly forNs: Nanoseconds;

@@ -1,4 +1,7 @@
-/** The client of schedules of version 1. It decides when to ask again as it did then, draw for draw; all others are `ClientSession`. */
+/**
+ * The client for version 1 schedules. It reproduces that version's retry logic and random choices exactly.
+ * All other clients use `ClientSession`.
+ */
 import { encodeCommand, type KeyCommand } from '../../consensus/kv/command.ts';
 import type { NodeId, OperationId } from '../../consensus/replica.ts';
 import type { Answer, ReadHow } from '../../node/host/ports.ts';
@@ -10,7 +13,7 @@ import type { Stream } from '../engine/streams.ts';
 import type { Timeline } from '../engine/timeline.ts';
 import type { ClientPlan, NodeRef, PlannedCall } from '../schedule/schedule.ts';
 
-/** After a refusal, before the next node is asked. */
+/** The pause after a rejection, before the next node is tried. */
 const PAUSE_NS = { min: 2e6, max: 20e6 };
 
 export interface OldClientWorld {
@@ -24,12 +27,12 @@ export interface OldClientWorld {
 interface UnderWay {
   readonly id: OperationId;
   readonly planned: PlannedCall;
-  /** The command as text. */
+  /** The encoded command. */
   readonly data: string;
   readonly read: ReadHow;
   readonly invoke: EventId;
   attempts: number;
-  /** Some attempt may have been taken: nobody can say that it had no effect. */
+  /** True if an attempt may have been accepted, so the operation may have taken effect. */
   perhapsTaken: boolean;
   refusal: string;
 }
@@ -45,10 +48,10 @@ export class OldClient {
   #leader: NodeId | undefined;
   #turnOf = 0;
   #current: UnderWay | undefined;
-  /** By key, the value that the client last read or wrote. */
+  /** The value that the client last read or wrote for each key. */
   readonly #known = new Map<string, string | null>();
 
-  /** @param ring the nodes that it asks in turn */
+  /** @param ring The nodes to try, in round-robin order. */
   constructor(plan: ClientPlan, ring: readonly NodeId[], random: Stream, world: OldClientWorld) {
     this.#plan = plan;
     this.#calls = plan.calls[Symbol.iterator]();

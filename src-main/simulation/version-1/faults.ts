@@ -1,6 +1,6 @@
 /**
- * Carries out the faults of schedules of version 1 as that version did, draw for draw, so that what was found with one is found again.
- * All other faults go to the fault book.
+ * Applies the faults of version 1 schedules exactly as that version did, so that saved failures still
+ * reproduce. `SimulatedFaults` handles all other faults.
  */
 import type { NodeId } from '../../consensus/replica.ts';
 import type { Link, Links } from '../engine/links.ts';
@@ -15,7 +15,7 @@ export interface OldFaultWorld {
   readonly links: Links;
   readonly nodes: ReadonlyMap<NodeId, SimNode>;
   readonly resolve: (node: NodeRef) => NodeId;
-  /** Whether a majority of real disks is left without that node's. */
+  /** True if a quorum with intact disks remains without this node's disk. */
   readonly mayLose: (node: SimNode) => boolean;
   readonly record: (payload: EventPayload, cause?: EventId) => EventId;
   readonly newId: () => FaultId;
@@ -25,7 +25,7 @@ type Of<K extends OldFault['kind']> = Extract<OldFault, { readonly kind: K }>;
 
 export class OldFaults {
   readonly #world: OldFaultWorld;
-  /** What ends each fault that acts. */
+  /** The function that ends each active fault. */
   readonly #acting = new Map<FaultId, () => void>();
 
   constructor(world: OldFaultWorld) {

@@ -1,4 +1,4 @@
-/** The forms of version 1's faults in a file. */
+/** The file schemas of version 1 faults. */
 import { z } from 'zod';
 
 const ns = z.number().nonnegative();
@@ -6,7 +6,11 @@ const atNs = ns;
 const node = z.string().min(1);
 const pair = z.tuple([node, node]);
 
-/** @param quality the form of a link's quality */
+/**
+ * Returns the schemas of all version 1 faults.
+ *
+ * @param quality The schema of a link's quality.
+ */
 export function oldFaultForms<Q extends z.ZodType>(quality: Q) {
   return [
     z.strictObject({ atNs, kind: z.literal('partition'), shape: z.string(), cuts: z.array(pair), forNs: ns }),

@@ -17,12 +17,14 @@ interface Fate {
   readonly die: () => void;
 }
 
-/** The points at which a simulated process is to die, with those that only schedules of version 1 name. */
+/**
+ * The armed crash points of a simulated process, extended with the points that only version 1 schedules use.
+ */
 export class PointsWithOld extends ArmedPoints {
   #fates: Fate[] = [];
   #isArmedByFaults = false;
 
-  /** The `nth` time from now that the process comes to `point`, `die` is called, which must not return. */
+  /** Calls `die` the `nth` time that the process reaches `point`. `die` must not return. */
   doom(point: OldDeathPoint, nth: number, die: () => void): void {
     this.#fates.push({ at: SEAMS[point], left: nth, die });
     this.armed = true;
