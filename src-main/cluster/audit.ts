@@ -32,5 +32,5 @@ export async function auditDisks(
   child.send({ kind: 'audit', traceFile, disks: [...disks], times });
   const exit = await child.exited;
   if (result) return result;
-  throw new Error(failure ?? exit.lastWords ?? 'The audit of the disks ended without a result.');
+  throw new Error(failure ?? exit.lastWords ?? 'The disk audit ended without a result.');
 }

@@ -69,9 +69,9 @@ export async function checkTraceFile(
   if (check) return check;
   if (watch.exceeded !== undefined)
     throw new Error(
-      `The check of ${file} ${watch.exceeded} and was ended. On a command line, "${commandText('check')}" has no such limit.`,
+      `The check of ${file} ${watch.exceeded} and was stopped. Run "${commandText('check')}" on the command line, which has no such limit.`,
     );
-  throw new Error(failure ?? exit.lastWords ?? `The process that checked ${file} ended without a result.`);
+  throw new Error(failure ?? exit.lastWords ?? `The check of ${file} ended without a result.`);
 }
 
 function limitsFor(file: string): ProcessLimits {

@@ -139,7 +139,7 @@ export class Child<In extends { kind: string }, Out extends { kind: string }> {
     const gone = this.exited.then((exit) => {
       throw new Error(
         exit.lastWords ??
-          `The ${this.#kind} process (pid ${this.pid}) ended with ${exit.signal ?? `code ${exit.code}`} before it was ready.`,
+          `The ${this.#kind} process (pid ${this.pid}) exited with ${exit.signal ?? `code ${exit.code}`} before it was ready.`,
       );
     });
     try {

@@ -36,7 +36,7 @@ export class VirtualNetwork implements Network {
 
   send(_parcel: Parcel, envelope: Envelope): string | undefined {
     const { to } = envelope.message;
-    if (!this.#isNode(to)) return `there is no node ${to}`;
+    if (!this.#isNode(to)) return `unknown node ${to}`;
     const sentNs = this.#links.nowNs;
     const link = this.#linkTo(to);
     return link.carry(() => this.#receive(to, envelope, link, sentNs));

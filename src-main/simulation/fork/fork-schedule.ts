@@ -37,7 +37,7 @@ export function forkSchedule(schedule: Schedule, from: ForkOrigin, continuation:
   const early = instead?.find(({ atNs }) => atNs <= forkNs);
   if (early !== undefined)
     throw new RangeError(
-      `The action "${early.kind === 'fault' ? early.fault.type : early.kind}" at ${seconds(early.atNs)} does not come after the moment of the fork, ${seconds(from.atNs)}.`,
+      `The action "${early.kind === 'fault' ? early.fault.type : early.kind}" at ${seconds(early.atNs)} must come after the fork point at ${seconds(from.atNs)}.`,
     );
   const before = schedule.actions.filter(({ atNs }) => atNs <= from.atNs);
   const after = instead ?? schedule.actions.filter(({ atNs }) => atNs > from.atNs);

@@ -18,8 +18,8 @@ export async function forkTrace(request: ForkSimulation): Promise<ForkedSimulati
   const { finding, events, endedNs } = await writeSimulatedTrace(schedule, file, header, path.dirname(file));
   const same = demandSamePrefix(traceFile, file, atNs);
   if (endedNs <= atNs) {
-    const why = finding === undefined ? 'its schedule was over' : `it broke ${finding.rule}`;
-    throw new Error(`The run ended at ${seconds(endedNs)}, where ${why}. Fork it before that.`);
+    const why = finding === undefined ? 'its schedule ended' : `it violated ${finding.rule}`;
+    throw new Error(`The run stopped at ${seconds(endedNs)} because ${why}. Choose an earlier fork point.`);
   }
   const broken = finding === undefined ? null : { rule: finding.rule, text: finding.text };
   return { sameEvents: same, events, endedNs, finding: broken };

@@ -16,7 +16,7 @@ export function demandSamePrefix(recorded: string, replayed: string, atNs: Nanos
   const same = samePrefix(recorded, replayed, atNs);
   if (typeof same === 'number') return same;
   throw new ReplayMismatch(
-    `The replay differs from the trace at event ${same}: the trace was made by another version of Quorum Lab, or was changed.`,
+    `The replay differs from the trace at event ${same}: the trace was recorded by another version of Quorum Lab, or was modified.`,
   );
 }
 

@@ -24,7 +24,7 @@ export class Dice {
   /** Returns a random item. Throws a RangeError if the list is empty. */
   pick<T>(list: readonly T[]): T {
     const picked = list[Math.floor(this.#random() * list.length)];
-    if (picked === undefined) throw new RangeError('nothing to pick from');
+    if (picked === undefined) throw new RangeError('cannot pick from an empty list');
     return picked;
   }
 

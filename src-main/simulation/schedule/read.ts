@@ -68,15 +68,12 @@ const stable = z.strictObject({
   commitWithinNs: ns,
   settleWithinNs: ns,
   calmNs: ns,
-  probeNs: ns.refine((value) => value > 0, 'must be above 0'),
+  probeNs: ns.refine((value) => value > 0, 'must be greater than 0'),
 });
 
 const schedule = z.strictObject({
   format: z.literal(SCHEDULE_FORMAT),
-  version: z.literal(
-    [1, SCHEDULE_VERSION],
-    `this version reads schedules of version 1 and ${SCHEDULE_VERSION}`,
-  ),
+  version: z.literal([1, SCHEDULE_VERSION], `only schedule versions 1 and ${SCHEDULE_VERSION} are supported`),
   seed: z.int().nonnegative(),
   protocol: z.enum(Object.keys(PROTOCOLS) as ProtocolId[]),
   bug: z.enum(BUGS).nullable(),
@@ -124,10 +121,12 @@ function readJson<T extends z.ZodType>(text: string, schema: T): z.infer<T> {
   try {
     value = JSON.parse(text);
   } catch (error) {
-    throw new RangeError(`it is no JSON: ${reasonOf(error)}`);
+    throw new RangeError(`invalid JSON: ${reasonOf(error)}`);
   }
   const read = schema.safeParse(value);
   if (read.success) return read.data;
   const [issue] = read.error.issues;
-  throw new RangeError(`${issue?.path.join('.') || 'the whole'}: ${issue?.message ?? 'it is no schedule'}`);
+  throw new RangeError(
+    `${issue?.path.join('.') || 'top level'}: ${issue?.message ?? 'not a valid schedule'}`,
+  );
 }
