@@ -1,4 +1,7 @@
-/** Where the entry files of the lab's child processes are: the one place that knows sources from bundle. */
+/**
+ * Locates the entry files of the lab's child processes. This is the only place that distinguishes sources
+ * from a bundle.
+ */
 import path from 'node:path';
 
 export type ChildKind =
@@ -31,8 +34,9 @@ const SOURCES: Record<ChildKind, string> = {
 const runsFromSource = import.meta.filename.endsWith('.ts');
 
 /**
- * Absolute path of the file to fork. In the desktop build all entries and chunks lie side by side. `QUORUM_LAB_CHILDREN` names the
- * folder of a build whose children a lab takes that runs from the sources: they start in half the time, and `npm test` starts a thousand.
+ * Returns the absolute path of the file to fork. In the desktop build, all entries and chunks are in one
+ * folder. When the lab runs from source, `QUORUM_LAB_CHILDREN` can name a build folder to use instead. Built
+ * children start in half the time, and `npm test` starts about a thousand.
  */
 export function childEntry(kind: ChildKind): string {
   const built = process.env['QUORUM_LAB_CHILDREN'];

@@ -1,4 +1,4 @@
-/** What a run is started with, and what its nodes and its clients are told of that. */
+/** The configuration of a run, and the start messages that are derived from it for its nodes and clients. */
 import { underLeader } from '../consensus/log-options.ts';
 import { protocolIdOf, type ProtocolOptions } from '../consensus/protocols.ts';
 import type { PlantedBug } from '../node/planted-bugs.ts';
@@ -14,37 +14,43 @@ export const NODES_MAX = 9;
 export interface ClusterConfig {
   header: RunHeader;
   options: ProtocolOptions;
-  /** Folder of this run: `nodes/`, `spool/`, `witness/`, `copies/`. Made if missing. */
+  /** The run's folder, which holds `nodes/`, `spool/`, `witness/` and `copies/`. It is created if missing. */
   folder: string;
   traceFile: string;
-  /** Without a recording, to measure what recording costs: no trace is made and no recorder runs. */
+  /** If true, no recorder runs and no trace is written. Used to measure the cost of recording. */
   untraced?: boolean;
-  /** Nobody looks at the run while it goes on, so its recorder may lag: it takes only what the cluster leaves of the processors. */
+  /**
+   * True if the run is not watched live. The recorder may then lag, and uses only the CPU time that the
+   * cluster leaves idle.
+   */
   unwatched?: boolean;
-  /** Every rule is checked while the run goes on. */
+  /** If true, all rules are checked live during the run. */
   checked?: boolean;
-  /** How large the trace may grow before the run has to end. */
+  /** The size limits of the trace. The run ends when one is reached. */
   limits?: TraceLimits;
-  /** Only windows around findings are kept of the trace, so that a run may last however long; the run is to be `checked`. */
+  /**
+   * If set, the trace keeps only the time windows around findings, so the run can last indefinitely. This
+   * requires `checked`.
+   */
   windows?: WindowsKept;
-  /** An operation without an answer after this long ends as unknown. */
+  /** An operation with no reply after this long ends with an unknown outcome. */
   operationTimeoutMs: number;
   /**
-   * Clients wait for as long as the cluster goes one message at a time: their clock stands still like those of the nodes. Not for a scenario,
-   * whose steps count on an end of every call.
+   * If true, the clients' clock is frozen with the nodes' clocks while the cluster is stepped, so operations
+   * do not time out. Scenarios must not use it, because their steps rely on every call ending.
    */
   patientClients?: boolean;
-  /** Every node has this planted bug. */
+  /** The planted bug to enable on every node. */
   bug?: PlantedBug;
-  /** The nodes begin where those of another run were; their disks stand in `folder` already. */
+  /** Set if the run is a fork of another run. The restored disks must already be in `folder`. */
   fork?: ForkedStart;
 }
 
-/** What is made up anew for each run, and is the same for all of its processes. */
+/** The values that are generated for each run and shared by all of its processes. */
 export interface RunCommon {
   readonly spoolFolder: string;
   readonly originNs: bigint;
-  /** The processes know each other by it. */
+  /** The shared secret with which the processes authenticate each other. */
   readonly secret: Uint8Array;
 }
 

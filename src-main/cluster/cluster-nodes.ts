@@ -1,4 +1,4 @@
-/** The nodes of a cluster: those that it began with, those that joined, and those that were removed; and where they are found. */
+/** Tracks the nodes of a cluster and their addresses, including nodes that joined later or were removed. */
 import { randomUUID } from 'node:crypto';
 import path from 'node:path';
 import { EMPTY_CONFIGURATION, votersOnly } from '../consensus/configuration.ts';
@@ -14,7 +14,7 @@ import type { Member } from './member.ts';
 import type { ClusterPorts } from './ports.ts';
 import { Refused } from './refused.ts';
 
-/** What all nodes are started with alike. */
+/** The start settings that are the same for all nodes. */
 export type CommonStart = Pick<
   NodeStart,
   | 'runId'
@@ -30,20 +30,30 @@ export type CommonStart = Pick<
   | 'hashAt'
 >;
 
-/** @param diskCopy where a copy of its disk is kept */
+/**
+ * Creates a cluster member.
+ *
+ * @param diskCopy The folder for a copy of its disk.
+ */
 export type MakeMember = (start: NodeStart, diskCopy: string) => Member;
 
 export class ClusterNodes {
   #common: CommonStart;
-  /** Folder of the run: `nodes/` holds a folder for each node's disk, `witness/` a file for each, `copies/` the copies of disks. */
+  /**
+   * The run's folder. Each node has a disk folder in `nodes/`, a file in `witness/` and possibly a disk copy
+   * in `copies/`.
+   */
   readonly #folder: string;
   readonly #ports: ClusterPorts;
   readonly #makeMember: MakeMember;
-  /** Every node there ever was, by its number. */
+  /** All nodes, including removed ones, sorted by number. */
   readonly #nodes: Member[];
   #addresses: readonly PeerAddress[];
 
-  /** @param restored those whose disks were written before; who is to come up waits until somebody gives it its timers */
+  /**
+   * @param restored The nodes of a fork. Those that will be started get a very long election timeout until
+   *   the fork sets the real one.
+   */
   constructor(
     common: CommonStart,
     folder: string,
@@ -77,22 +87,22 @@ export class ClusterNodes {
     });
   }
 
-  /** Every node there ever was. */
+  /** All nodes, including removed ones. */
   get every(): readonly Member[] {
     return this.#nodes;
   }
 
-  /** Every node that was not removed. */
+  /** All nodes that have not been removed. */
   get present(): readonly Member[] {
     return this.#nodes.filter(({ removed }) => !removed);
   }
 
-  /** Where every node that may be spoken to is found. */
+  /** The addresses of all nodes that may be contacted. */
   get addresses(): readonly PeerAddress[] {
     return this.#addresses;
   }
 
-  /** Throws {@link Refused} for a name that is no node of this cluster, or none any more. */
+  /** Returns a node by name. Throws {@link Refused} if it is unknown or was removed. */
   get(id: NodeId): Member {
     const node = this.#nodes.find((candidate) => candidate.id === id);
     if (node === undefined || node.removed) {
@@ -107,8 +117,8 @@ export class ClusterNodes {
   }
 
   /**
-   * Makes a node that knows nobody and has an empty disk, under a name that is free or whose node was removed. It is not started,
-   * and nobody was told of it. Throws {@link Refused} when the name is taken.
+   * Creates a node with an empty disk and no configuration. The name must be unused or belong to a removed
+   * node. This does not start the node or notify the others. Throws {@link Refused} if the name is taken.
    */
   join(id: NodeId): Member {
     const known = this.#nodes.find((candidate) => candidate.id === id);
@@ -124,19 +134,19 @@ export class ClusterNodes {
     return node;
   }
 
-  /** Every node goes by other options from now on, those that start later included. */
+  /** Changes the options of all nodes, including those that start later. */
   setOptions(changes: OptionChanges, cause: EventId): void {
     const options = changedOptions(this.#common.options, changes);
     this.#common = { ...this.#common, options };
     for (const node of this.#nodes) node.setOptions(options, changes, cause);
   }
 
-  /** Tells every node where the others are, those that start later included. */
+  /** Sends the current addresses to all nodes, including those that start later. */
   tellAddresses(): void {
     for (const node of this.#nodes) node.tellMembers(this.#addresses);
   }
 
-  /** The node is not to be spoken to any more. */
+  /** Removes a node from the address list. */
   forget(id: NodeId): void {
     this.#addresses = this.#addresses.filter((address) => address.id !== id);
   }

@@ -1,4 +1,6 @@
-/** A running cluster, and everything an operator can do to it. What is done goes into the trace as the source `lab`. */
+/**
+ * A running cluster and all operator actions on it. Actions are recorded in the trace with the source `lab`.
+ */
 import type { RecordedCommand } from '../trace/model/commands.ts';
 import { randomUUID } from 'node:crypto';
 import { protocolIdOf, type OptionChanges, type ProtocolId } from '../consensus/protocols.ts';
@@ -24,7 +26,7 @@ export { Refused } from './refused.ts';
 export type { ClusterEnd, ClusterEvents } from './run.ts';
 export type { Workload } from './load.ts';
 
-/** A cluster of our own nodes. */
+/** A cluster of Quorum Lab's own node processes. */
 export class Cluster implements RunningCluster {
   readonly #run: Run;
   readonly #turnover: Turnover;
@@ -35,8 +37,9 @@ export class Cluster implements RunningCluster {
   }
 
   /**
-   * Starts recorder, nodes and load process; resolves when all of them are ready. When one cannot start, everything
-   * is ended, what was made in the run's folder is removed and the promise rejects with its reason.
+   * Starts the recorder, the nodes and the load process, and resolves when all are ready. If one fails to
+   * start, all are stopped, the files created for the run are removed, and the promise rejects with the
+   * reason.
    */
   static async start(config: ClusterConfig, events: ClusterEvents = {}): Promise<Cluster> {
     return new Cluster(await Run.start(config, events));
@@ -88,7 +91,7 @@ export class Cluster implements RunningCluster {
     ];
   }
 
-  /** Throws {@link Refused} for a name that is no node of this cluster. */
+  /** Returns a node by name. Throws {@link Refused} if it is not in this cluster. */
   node(id: NodeId): Member {
     return this.#run.nodes.get(id);
   }
@@ -106,14 +109,14 @@ export class Cluster implements RunningCluster {
     return this.#run.recording.bookmark(change);
   }
 
-  /** Records what somebody asked for and returns the event's id, the cause of all that follows. */
+  /** Records an operator command and returns the event's id, which is the cause of the resulting events. */
   recordOperator(command: RecordedCommand, origin: string, refused?: string): EventId {
     return this.#run.spool.recordOperator(command, origin, refused);
   }
 
   /**
-   * Begins a fault; it acts when the promise resolves, and for `forMs` if that is said. Throws {@link Refused} for what is not there, is
-   * down, or contradicts a fault that acts. @returns the id under which it is recorded
+   * Starts a fault and resolves with its id once it is in effect. It lasts for `forMs` if that is given.
+   * Throws {@link Refused} if the target is unknown or down, or if the fault conflicts with an active one.
    */
   async inject(fault: Fault, cause?: EventId, forMs?: number): Promise<FaultId> {
     this.#demandRunning();
@@ -122,7 +125,10 @@ export class Cluster implements RunningCluster {
     return this.#run.faults.inject(fault, cause, forMs);
   }
 
-  /** Ends one fault: a node that it took down is started. Throws {@link Refused} when there is no such fault under way. */
+  /**
+   * Ends a fault, and restarts its node if the fault took it down. Throws {@link Refused} if the fault is not
+   * active.
+   */
   async endFault(id: FaultId, cause?: EventId): Promise<void> {
     this.#demandRunning();
     await this.#run.faults.end(id, cause);
@@ -132,7 +138,7 @@ export class Cluster implements RunningCluster {
     return this.#run.faults.acting;
   }
 
-  /** Messages that doors hold pass, are dropped, or pass and stay. @returns how many */
+  /** Delivers, drops or duplicates a node's held messages, and returns how many were released. */
   async release(node: NodeId, which: WhichHeld, how: ReleaseHow, cause: EventId): Promise<number> {
     this.#demandRunning();
     const receiver = this.node(node);
@@ -147,7 +153,10 @@ export class Cluster implements RunningCluster {
     return this.#run.stepping.on;
   }
 
-  /** Freezes every clock and holds every message, or lets all go on. Throws {@link Refused} when it is so already. */
+  /**
+   * Turns step mode on or off. In step mode, all clocks are frozen and all messages are held. Throws {@link
+   * Refused} if the mode is already set.
+   */
   async setStepping(on: boolean, cause?: EventId): Promise<void> {
     this.#demandRunning();
     await (on ? this.#run.stepping.begin(cause) : this.#run.stepping.end(cause));
@@ -162,7 +171,9 @@ export class Cluster implements RunningCluster {
     this.#run.freeze.on = on;
   }
 
-  /** Delivers the message that has waited longest. Throws {@link Refused} when none is held. @returns the node that takes it in */
+  /**
+   * Delivers the oldest held message and returns its receiver. Throws {@link Refused} if no message is held.
+   */
   async step(cause: EventId): Promise<NodeId> {
     this.#demandRunning();
     return this.#run.stepping.step(cause);
@@ -182,7 +193,7 @@ export class Cluster implements RunningCluster {
     await this.#run.faults.resume(id, cause);
   }
 
-  /** Starts a dead node on its own disk; a running one is killed first. */
+  /** Restarts a node from its own disk. A running node is killed first. */
   async restart(id: NodeId, cause?: EventId): Promise<void> {
     this.#demandRunning();
     if (this.node(id).alive) await this.kill(id, cause);
@@ -202,21 +213,25 @@ export class Cluster implements RunningCluster {
   }
 
   /**
-   * Starts a node that is new or was removed: it knows nobody, its disk is empty, and all others hear where it is found. It takes part once
-   * the configuration names it, with the storage id that its disk carries. Rejects with the reason when it cannot run.
+   * Starts a new or previously removed node with an empty disk and no configuration, and sends its address to
+   * the others. It takes part once the configuration lists it with its storage id. Rejects if the node cannot
+   * start.
    */
   async addNode(id: NodeId, cause?: EventId): Promise<Member> {
     this.#demandRunning();
     return this.#turnover.join(id, cause);
   }
 
-  /** A node that the configuration does not name any more stops in order, and nobody speaks to it again. */
+  /** Gracefully stops a node that is no longer in the configuration, and removes its address. */
   async retireNode(id: NodeId, cause?: EventId): Promise<void> {
     this.#demandRunning();
     await this.#turnover.leave(this.node(id), cause);
   }
 
-  /** Starts a node on an empty disk with a storage id of its own, as if its old one had been replaced; stops it first if it is up. */
+  /**
+   * Restarts a node with an empty disk and a new storage id, as if its disk had been replaced. A running node
+   * is stopped first.
+   */
   async replaceDisk(id: NodeId, cause?: EventId): Promise<void> {
     this.#demandRunning();
     const node = this.node(id);
@@ -225,7 +240,7 @@ export class Cluster implements RunningCluster {
     await this.#run.faults.restart(id, cause);
   }
 
-  /** Copies a node's disk as it stands; the fault `stale-disk` puts the copy back. Replaces the copy before. */
+  /** Copies a node's disk, replacing any earlier copy. The `stale-disk` fault restores this copy. */
   async copyDisk(id: NodeId, cause?: EventId): Promise<void> {
     this.#demandRunning();
     const node = this.node(id);
@@ -236,13 +251,16 @@ export class Cluster implements RunningCluster {
     await node.copyDisk(cause);
   }
 
-  /** Ends every fault, resumes what is paused and restarts what is down. A node that refuses to start does not fail the rest. */
+  /**
+   * Ends all faults, resumes paused nodes and restarts nodes that are down. A node that fails to start does
+   * not affect the others.
+   */
   async heal(cause?: EventId): Promise<Healed> {
     this.#demandRunning();
     return this.#run.faults.endAll(cause);
   }
 
-  /** Every node goes by other options from now on, later incarnations too. Which of them refused, the recording says. */
+  /** Changes the options of all nodes, including later incarnations. Any rejections appear in the trace. */
   setOptions(changes: OptionChanges, cause: EventId): void {
     this.#demandRunning();
     this.#run.nodes.setOptions(changes, cause);
@@ -257,7 +275,7 @@ export class Cluster implements RunningCluster {
     return this.#run.load.measure(ms);
   }
 
-  /** One operation of the console. Resolves also for failed and unknown outcomes. */
+  /** Runs one console operation. It also resolves for failed and unknown outcomes. */
   async call(call: ClientCall, cause: EventId, node?: NodeId): Promise<CallResult> {
     this.#demandRunning();
     try {

@@ -1,10 +1,13 @@
 /**
- * Where Node keeps the sources as it compiled them, types stripped. They run as they are, and without it every process of a cluster spends
- * half of its start on compiling them again.
+ * The location of Node.js's compile cache. The sources run directly, and without the cache each process would
+ * spend half of its startup time stripping types and compiling.
  */
 import path from 'node:path';
 
-/** In the checkout, which belongs to whoever runs it: code is run from there. None for a build, which has little to compile. */
+/**
+ * The cache folder. It is inside the checkout, which the user owns, because code is executed from it. A build
+ * has little to compile and uses no cache.
+ */
 export const compileCacheFolder = import.meta.filename.endsWith('.ts')
   ? path.resolve(import.meta.dirname, '../../.cache/compiled')
   : undefined;

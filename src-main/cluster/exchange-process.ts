@@ -1,4 +1,7 @@
-/** Exports and imports traces in a process of their own: a file from somebody else is hostile input, and may keep a thread busy. */
+/**
+ * Exports and imports traces in a separate process, because an external file is untrusted input and could
+ * block a thread.
+ */
 import { randomBytes } from 'node:crypto';
 import path from 'node:path';
 import { ExchangeRefused, NotOneRun } from '../trace/exchange/output-file.ts';
@@ -19,18 +22,19 @@ import type { Reaper } from './reaper.ts';
 
 export interface Errand<T> {
   readonly outcome: Promise<T>;
-  /** Ends it; nothing is left behind, and `outcome` rejects. */
+  /** Cancels the task. No files are left behind, and `outcome` rejects. */
   cancel(): void;
 }
 
-/** What an errand may take whose file comes from anywhere. */
+/** The resource limits of a task that reads an untrusted file. */
 export interface ErrandLimits extends ProcessLimits {
   readonly heapMibMax: number;
 }
 
 /**
- * A million events need 550 MiB and ten million 980, SQLite's cache and its sorting of the indexes included. Time grows with the file, so
- * what is bounded is how long an import may be without getting any further; indexes of a long trace are made in one piece.
+ * The limits for an import. A million events need 550 MiB and ten million need 980 MiB, including SQLite's
+ * cache and index sorting. The total time grows with the file, so the time limits apply to periods without
+ * progress. The indexes of a long trace are built in one such period.
  */
 export const IMPORT_LIMITS: ErrandLimits = {
   heapMibMax: 512,
@@ -39,7 +43,9 @@ export const IMPORT_LIMITS: ErrandLimits = {
   wallMsMax: 600_000,
 };
 
-/** Limits for a trace from elsewhere, while somebody waits at a window. It is written as it is read. */
+/**
+ * The limits for an interactive export of an external trace. The output is streamed while the trace is read.
+ */
 export const EXPORT_LIMITS: ErrandLimits = {
   ...IMPORT_LIMITS,
   heapMibMax: 1_024,
@@ -83,7 +89,10 @@ export function startImport(
   );
 }
 
-/** In the same folder, so that it can be renamed; hidden, so that nobody takes it for a whole one. */
+/**
+ * Returns the temporary path for an output file. It is in the same folder so that it can be renamed, and
+ * hidden so that it is not mistaken for the finished file.
+ */
 function partOf(out: string): string {
   const name = `.${path.basename(out)}.${randomBytes(6).toString('hex')}.part`;
   return path.join(path.dirname(out), name);
@@ -148,7 +157,10 @@ function failureOf({ error, usage, isApart }: Extract<FromExchange, { kind: 'fai
   return usage ? new ExchangeRefused(error) : new Error(error);
 }
 
-/** V8 ends a process whose heap is full in one of these ways, and its last words are a stack of addresses. */
+/**
+ * True if the exit looks like V8 running out of heap. In that case, standard error holds only a native stack
+ * trace.
+ */
 function ranOutOfHeap({ code, signal }: ChildExit): boolean {
   return signal === 'SIGABRT' || signal === 'SIGTRAP' || code === 134;
 }

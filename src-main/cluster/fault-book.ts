@@ -1,4 +1,7 @@
-/** Begins and ends faults on real nodes: what acts on them from outside, and what they are told. */
+/**
+ * Starts and ends faults on real nodes. Some faults act on the process from outside, and others are sent to
+ * the node to apply.
+ */
 import type { NodeId } from '../consensus/replica.ts';
 import { reasonOf } from '../runtime/reason.ts';
 import type { EventId, EventPayload, FaultId } from '../trace/model/events.ts';
@@ -21,11 +24,14 @@ import { HANGS, told, type Told } from './hearing.ts';
 import type { Member } from './member.ts';
 import { Refused } from './refused.ts';
 
-/** What came of healing. */
+/** The result of healing a cluster. */
 export interface Healed {
-  /** Nodes and links. */
+  /** The nodes and links that were healed. */
   readonly mended: readonly string[];
-  /** Nodes that could not be started, and those that hang, each with its reason: what acts on them goes on. */
+  /**
+   * The nodes that could not be started or are unresponsive, each with the reason. Their faults remain
+   * active.
+   */
   readonly refused: readonly { readonly node: NodeId; readonly reason: string }[];
 }
 
@@ -59,7 +65,10 @@ export class FaultBook {
     return id;
   }
 
-  /** Begins several at once, also on nodes that are down: there they act from the start. Throws {@link Refused} before any has begun. */
+  /**
+   * Starts several faults at once. On a node that is down, they take effect when it starts. If one conflicts,
+   * it throws {@link Refused} before starting any.
+   */
   async injectAll(faults: readonly Fault[], cause?: EventId): Promise<FaultId[]> {
     for (const fault of faults) {
       const conflict = conflictOf(fault, this.acting);
@@ -70,13 +79,13 @@ export class FaultBook {
     return ids;
   }
 
-  /** Ends those that still act, all at once. */
+  /** Ends all of the given faults that are still active, at the same time. */
   async endThose(ids: readonly FaultId[], cause?: EventId): Promise<void> {
     const faults = ids.flatMap((id) => this.#underWay.get(id)?.fault ?? []);
     if (faults.length > 0) demandNone(await this.#lift(ids, nodesOf(faults), cause));
   }
 
-  /** Ends it, and starts or resumes its node where that is what it takes. */
+  /** Ends a fault, restarting or resuming its node if necessary. */
   async end(id: FaultId, cause?: EventId): Promise<void> {
     const acting = this.#underWay.get(id);
     if (acting === undefined)
@@ -87,7 +96,7 @@ export class FaultBook {
         ),
       );
     const { fault } = acting;
-    // Ended while its node is still going down, it would leave a node that nothing keeps down.
+    // Wait until the node is down. Otherwise, it would stay down with no active fault.
     if (isDown(fault)) await acting.begun;
     if (this.#underWay.get(id) === undefined) return;
     if (isLinkFault(fault)) return demandNone(await this.#lift([id], receiversOf(fault), cause));
@@ -96,9 +105,13 @@ export class FaultBook {
     demandNone(await this.#lift([id], [fault.node], cause));
   }
 
-  /** One node that cannot be started, or hangs, does not keep the others from being mended. */
+  /**
+   * Ends all faults. A node that is unresponsive or fails to start does not prevent the others from being
+   * healed.
+   */
   async endAll(cause?: EventId): Promise<Healed> {
-    // Nodes that are just going down are started again, not left without the fault that took them down.
+    // Wait for nodes that are going down, so that they are restarted instead of staying down with no active
+    // fault.
     await Promise.all(this.#underWay.all.map(({ fault, begun }) => isDown(fault) && begun));
     const mended = new Set<string>();
     const refused = new Map<NodeId, string>();
@@ -118,7 +131,7 @@ export class FaultBook {
       if (node.paused || !node.alive || this.#underWay.on(node.id).length > 0) mended.add(node.id);
       steps.push(
         this.#mend(node, cause).catch((error: unknown) => {
-          // A node that was removed meanwhile needs no mending.
+          // A node that was removed in the meantime does not need to be healed.
           if (!node.removed) refused.set(node.id, reasonOf(error));
         }),
       );
@@ -138,15 +151,15 @@ export class FaultBook {
 
   async resume(id: NodeId, cause?: EventId): Promise<void> {
     const node = this.#node(id);
-    // Recorded first, so that nothing that the node does next falls within the pause.
+    // Record the end first, so that none of the node's next events falls within the pause.
     this.#endPause(id, cause);
     node.resume(cause);
     return Promise.resolve();
   }
 
   /**
-   * Starts a node that is down; what took it down is over, and what else acted on the process that died. Rejects with the node's own
-   * sentence when it refuses to run on its disk: then nothing is over.
+   * Starts a node that is down, and ends any fault that killed or paused it. If the node cannot start from
+   * its disk, this rejects with the node's error and ends no faults.
    */
   async restart(id: NodeId, cause?: EventId): Promise<void> {
     const over = this.#underWay.on(id).filter(({ fault }) => isDown(fault) || fault.type === 'pause');
@@ -160,7 +173,7 @@ export class FaultBook {
     this.#underWay.overOutside(id, cause);
   }
 
-  /** A node went down and nobody here had asked for it, unless a fault was waiting to do so. */
+  /** Called when a node goes down unexpectedly, or because of an armed fault such as a crash point. */
   wentDown(node: NodeId, type: string, parameters: object): void {
     this.#takeUnsynced(node);
     this.#endPause(node);
@@ -169,19 +182,19 @@ export class FaultBook {
     this.#underWay.beginOutside(node, type, parameters);
   }
 
-  /** A node has joined, perhaps under the name of one that was removed: it is told what concerns it before it starts. */
+  /** Sends a new node its faults before it starts. It may have the name of a removed node. */
   async joined(node: NodeId): Promise<void> {
     await this.#tell([node]).everybody;
   }
 
-  /** The node was removed: nothing acts on it any more. */
+  /** Ends all faults on a node that was removed. */
   async forget(node: NodeId, cause?: EventId): Promise<void> {
     for (const { id } of this.#underWay.on(node)) this.#underWay.over(id, cause);
     this.#underWay.overOutside(node, cause);
     return Promise.resolve();
   }
 
-  /** Nothing ends by itself any more. */
+  /** Cancels all timers that would end faults. */
   close(): void {
     this.#closed = true;
     this.#underWay.close();
@@ -200,18 +213,21 @@ export class FaultBook {
     });
   }
 
-  /** @returns its node if it hangs, so that nobody knows whether the fault acts */
+  /**
+   * Applies a node fault. Returns the node if it is unresponsive, in which case it is unknown whether the
+   * fault is in effect.
+   */
   async #actOn(fault: NodeFault, cause?: EventId): Promise<readonly NodeId[]> {
     const effect = effectOf(fault);
     if (effect !== undefined) {
-      // A paused process is ended all the same, and its pause with it.
+      // The fault also ends a paused process, and with it the pause.
       if (fault.type !== 'pause') this.#endPause(fault.node, cause);
       await effect(this.#node(fault.node), cause);
       return [];
     }
     const silent = await this.#tell([fault.node]).silent;
     if (fault.type !== 'clock-step' || silent.length > 0) return silent;
-    // Over as soon as it has been made: there is nothing to lift, and it may be made again.
+    // A clock step is instantaneous, so end it right away. It can then be applied again.
     const step = this.#underWay.on(fault.node).filter((one) => one.fault === fault);
     return this.#lift(
       step.map(({ id }) => id),
@@ -220,7 +236,7 @@ export class FaultBook {
     );
   }
 
-  /** If it died of a power loss, what its disk had not synced is gone. */
+  /** Discards the node's unsynced data if it died of a power loss. */
   #takeUnsynced(id: NodeId): void {
     const loss = this.#underWay.on(id).find(({ fault }) => fault.type === 'power-loss')?.fault;
     if (loss?.type === 'power-loss') takeUnsynced(this.#node(id), loss);
@@ -236,7 +252,7 @@ export class FaultBook {
     if (ids.length > 0) demandNone(await this.#lift(ids, [node], cause));
   }
 
-  /** A fault of which a node that hangs has not heard has not begun: it is taken back. */
+  /** If any node did not acknowledge the new faults, withdraws them and throws {@link Refused}. */
   #demandHeard(silent: readonly NodeId[], ids: readonly FaultId[], cause?: EventId): void {
     if (silent.length === 0) return;
     const faults = ids.flatMap((id) => this.#underWay.get(id)?.fault ?? []);
@@ -244,7 +260,10 @@ export class FaultBook {
     demandNone(silent);
   }
 
-  /** They stop acting, and only then are on record as over. @returns the nodes that hang: they hear of it when they go on, and then it is over */
+  /**
+   * Deactivates faults, and only then records that they have ended. Returns the unresponsive nodes. For
+   * those, the faults end when they respond again.
+   */
   async #lift(
     ids: readonly FaultId[],
     nodes: readonly NodeId[],
@@ -268,14 +287,18 @@ export class FaultBook {
     }
     const { silent, everybody } = this.#tell(nodes);
     const over = everybody.then(() => this.#recalled(recalled, cause));
-    // Whoever waits for it is told; of a node that hung, nobody does any more.
+    // A waiting caller gets the error. If a node was unresponsive, the caller has stopped waiting, so record
+    // the error instead.
     over.catch(async (error: unknown) => {
       if ((await silent).length > 0) for (const id of ids) this.#couldNotEnd(id, error);
     });
     return { silent, over };
   }
 
-  /** Nobody goes by them any more. One that struck while word of its end was on the way is mended like any other. */
+  /**
+   * Finishes ending faults once all nodes have acknowledged it. If a fault killed its node in the meantime,
+   * the node is restarted.
+   */
   async #recalled(recalled: readonly FaultUnderWay[], cause?: EventId): Promise<void> {
     if (this.#closed) return;
     const struck = new Set<NodeId>();
@@ -286,7 +309,7 @@ export class FaultBook {
     try {
       for (const node of struck) await this.restart(node, cause);
     } finally {
-      // A node that refuses to start is still taken down by what was to be over.
+      // If a node fails to start, the fault that took it down remains active.
       for (const acting of recalled) delete acting.ending;
     }
   }
@@ -295,7 +318,7 @@ export class FaultBook {
     return this.#nodes.present.some((node) => node.id === id && !node.alive);
   }
 
-  /** Its time is over and it goes on: that is on record as if somebody had asked in vain. */
+  /** Records that a fault could not be ended on time, as a rejected `end-fault` command. */
   #couldNotEnd(fault: FaultId, error: unknown): void {
     if (this.#closed) return;
     const refused = reasonOf(error);
@@ -314,7 +337,7 @@ export class FaultBook {
   }
 }
 
-/** Throws {@link Refused} where a node hangs. */
+/** Throws {@link Refused} if any node is unresponsive. */
 function demandNone(silent: readonly NodeId[]): void {
   if (silent.length > 0) throw new Refused(`${silent.join(' and ')} did not hear of it: ${HANGS}.`);
 }

@@ -1,4 +1,4 @@
-/** What faults do to a node's process and to its disk from outside. */
+/** Applies faults to a node's process and disk from outside the process. */
 import { randomInt } from 'node:crypto';
 import { nothingToRot, putBack, rot, wipe } from '../node/disk/disk-damage.ts';
 import { losePower } from '../node/disk/platter.ts';
@@ -12,7 +12,7 @@ import { Refused } from './refused.ts';
 
 const KEPT_STEPS = 2 ** 32;
 
-/** Throws {@link Refused} where the node, its disk or this system does not let the fault act. */
+/** Throws {@link Refused} if the node, its disk or the operating system does not allow the fault. */
 export function demandPossible(fault: NodeFault, node: Member): void {
   const { type } = fault;
   const obstacle = type === 'pause' ? pauseObstacle() : undefined;
@@ -27,7 +27,7 @@ export function demandPossible(fault: NodeFault, node: Member): void {
     throw new Refused(`There is no copy of the disk of ${node.id}: make one first (copy-disk).`);
 }
 
-/** What is left to chance is drawn when the fault begins, so that its record says everything. */
+/** Fills in a fault's random parameters when it starts, so that the recorded fault is complete. */
 export function drawn(fault: Fault): Fault {
   if (fault.type === 'power-loss')
     return { ...fault, kept: fault.kept ?? randomInt(KEPT_STEPS) / KEPT_STEPS };
@@ -35,7 +35,10 @@ export function drawn(fault: Fault): Fault {
   return fault;
 }
 
-/** What does it to the node; undefined for a fault that acts inside the node, which has to be told of it. */
+/**
+ * Returns the function that applies a fault from outside, or undefined if the node must apply the fault
+ * itself.
+ */
 export function effectOf(
   fault: NodeFault,
 ): ((node: Member, cause?: EventId) => Promise<void> | void) | undefined {
@@ -66,7 +69,7 @@ export function effectOf(
   }
 }
 
-/** Takes from the disk of a node that lost its power what was not synced. */
+/** Discards the unsynced data on the disk of a node that lost power. */
 export function takeUnsynced({ folder, witness }: Member, loss: FaultOf<'power-loss'>): void {
   losePower(folder, loss.kept ?? 0, witness);
 }

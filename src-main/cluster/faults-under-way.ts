@@ -1,4 +1,4 @@
-/** The faults under way, each on record from its start to its end. */
+/** Tracks the active faults and records the start and end of each. */
 import type { NodeId } from '../consensus/replica.ts';
 import type { EventId, EventPayload, FaultId } from '../trace/model/events.ts';
 import { faultsOn, startOf } from '../trace/model/faults/acting.ts';
@@ -6,16 +6,19 @@ import { isLinkFault, receiversOf, type ActingFault, type Fault } from '../trace
 
 export interface FaultUnderWay extends ActingFault {
   timer?: NodeJS.Timeout;
-  /** It has begun to act: a node that it stops takes its time to go. Never rejects. */
+  /** Resolves once the fault has taken effect, which takes time if it stops a node. It never rejects. */
   begun?: Promise<unknown>;
-  /** Its node is being told that it is over; until it has heard, the fault may still strike. */
+  /**
+   * Set while the node is being notified that the fault has ended. Until it acknowledges that, the fault can
+   * still trigger.
+   */
   ending?: true;
 }
 
 export class FaultsUnderWay {
   readonly #record: (payload: EventPayload, cause?: EventId) => EventId;
   readonly #faults = new Map<FaultId, FaultUnderWay>();
-  /** Faults of nodes that went down without anybody here having asked. */
+  /** The faults recorded for nodes that went down without the lab causing it. */
   readonly #outside = new Map<NodeId, FaultId>();
   #count = 0;
 
@@ -23,7 +26,7 @@ export class FaultsUnderWay {
     this.#record = record;
   }
 
-  /** All faults, those that are about to be over included. */
+  /** All faults, including those that are being ended. */
   get all(): readonly FaultUnderWay[] {
     return [...this.#faults.values()];
   }
@@ -36,12 +39,12 @@ export class FaultsUnderWay {
     return this.#faults.get(id);
   }
 
-  /** Faults of the node itself, those that are about to be over included. */
+  /** Returns the faults on the node itself, including those that are being ended. */
   on(node: NodeId): FaultUnderWay[] {
     return faultsOn(this.#faults.values(), node);
   }
 
-  /** What a node is to know: faults on its inbound links and on itself. */
+  /** Returns the faults that a node must know about: those on the node itself and on its inbound links. */
   concerning(node: NodeId): ActingFault[] {
     return this.acting.filter(({ fault }) =>
       isLinkFault(fault) ? receiversOf(fault).includes(node) : fault.node === node,
@@ -49,8 +52,10 @@ export class FaultsUnderWay {
   }
 
   /**
-   * @param confirmedBy the nodes at which the fault starts only when they have received it
-   * @param timeIsUp called after `forMs`, if that is given and the fault has not ended before
+   * Records the start of a fault and returns its id.
+   *
+   * @param confirmedBy The nodes on which the fault starts only once they have received it.
+   * @param timeIsUp Called after `forMs`, if that is given and the fault has not ended before.
    */
   begin(
     fault: Fault,
@@ -72,7 +77,7 @@ export class FaultsUnderWay {
     if (this.#faults.delete(id)) this.#record({ kind: 'fault-ended', fault: id }, cause);
   }
 
-  /** A fault that the lab did not begin: `type` is what became of the node. */
+  /** Records a fault that the lab did not start. `type` says what happened to the node. */
   beginOutside(node: NodeId, type: string, parameters: object): void {
     const id = this.#newId();
     this.#outside.set(node, id);
@@ -86,7 +91,7 @@ export class FaultsUnderWay {
     this.#record({ kind: 'fault-ended', fault }, cause);
   }
 
-  /** Nothing's time is up any more. */
+  /** Cancels all fault timers. */
   close(): void {
     for (const { timer } of this.#faults.values()) clearTimeout(timer);
   }

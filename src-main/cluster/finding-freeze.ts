@@ -1,11 +1,11 @@
-/** Freezes a cluster as soon as something is found in it, so that it can be looked at as it was then. */
+/** Freezes a cluster as soon as a check reports a finding, so that its state can be inspected. */
 import { reasonOf } from '../runtime/reason.ts';
 import type { NewFinding } from '../trace/model/rows.ts';
 import type { LabSpool } from './lab-spool.ts';
 import type { Stepping } from './stepping.ts';
 
 export class FindingFreeze {
-  /** Whether a finding freezes the cluster. */
+  /** If true, a finding freezes the cluster. */
   on = false;
   readonly #stepping: Stepping;
   readonly #spool: LabSpool;
@@ -17,14 +17,14 @@ export class FindingFreeze {
     this.#spool = spool;
   }
 
-  /** What the cluster is frozen at; null where it is not, or somebody else froze it. */
+  /** The finding at which the cluster is frozen. Null if it is not frozen or was frozen manually. */
   get frozenAt(): NewFinding | null {
     return this.#stepping.on ? (this.#finding ?? null) : null;
   }
 
   /**
-   * Freezes at a finding, unless the cluster is frozen already. @returns undefined where it does not; else resolves once all stands still, or
-   * with the reason why it does not
+   * Freezes the cluster at a finding. Returns undefined if freezing is off or the cluster is already frozen.
+   * Otherwise, the promise resolves once it is frozen, or with the reason for a failure.
    */
   freezeAt(finding: NewFinding): Promise<string | undefined> | undefined {
     if (!this.on || this.#underWay !== undefined || this.#stepping.on) return undefined;
@@ -33,12 +33,12 @@ export class FindingFreeze {
     return this.#underWay;
   }
 
-  /** Somebody else freezes the cluster now, or lets it go on. */
+  /** Clears the finding, because step mode was changed manually. */
   forget(): void {
     this.#finding = undefined;
   }
 
-  /** What is refused is on record. @returns why it was */
+  /** Freezes the cluster. If that fails, it records and returns the reason. */
   async #freeze(): Promise<string | undefined> {
     const command = { kind: 'stepping', on: true } as const;
     const cause = this.#spool.recordOperator(command, 'checker');

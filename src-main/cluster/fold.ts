@@ -1,18 +1,21 @@
-/** Has a recorder process take what the spools of a cut-off run still hold into its trace. */
+/**
+ * Recovers an interrupted run, by having a recorder process import the remaining spool data into its trace.
+ */
 import { existsSync, rmSync } from 'node:fs';
 import type { FromRecorder, ToRecorder } from '../trace/trace-messages.ts';
 import { Child } from './child.ts';
 import type { Reaper } from './reaper.ts';
 
-/** How many bytes still wait in the spools. */
+/** Receives the number of bytes that remain in the spools. */
 export type FoldProgress = (backlogBytes: number) => void;
 
-/** It says every second how far it is; opening a large trace and closing it are the longest it is silent. */
+/** The recorder reports progress every second, except while it opens or closes a large trace. */
 const SILENCE_MS_MAX = 120_000;
 
 /**
- * Afterwards the trace is closed as truncated and the spools are gone. A trace that is being recorded, or that cannot be
- * folded, is left as it is: it opens all the same and says what it is. `reason`: why it was not closed, where that is known.
+ * Imports the remaining spools into the trace, closes it as truncated and removes the spools. A trace that is
+ * still being recorded or cannot be recovered is left unchanged, and can still be opened. `reason` says why
+ * it was not closed, if that is known.
  */
 export async function foldCutOffTrace(
   traceFile: string,

@@ -1,4 +1,7 @@
-/** How a cluster comes up on disks restored from another run: roles as far as they can be brought about, and what is the same is checked. */
+/**
+ * Starts a cluster from disks restored from another run. It re-establishes roles as far as possible, and
+ * verifies the committed entries.
+ */
 import { setTimeout as delay } from 'node:timers/promises';
 import { underLeader } from '../consensus/log-options.ts';
 import type { ProtocolOptions } from '../consensus/protocols.ts';
@@ -14,7 +17,7 @@ import type { ForkedStart } from './restore-disks.ts';
 export interface ForkedCluster {
   node(id: NodeId): Member;
   pause(id: NodeId, cause: EventId): Promise<void>;
-  /** A node is down and nobody here had asked for it. */
+  /** Records that a node is down although the lab did not stop it. */
   wentDown(id: NodeId, parameters: object): void;
   recordOperator(command: RecordedCommand, origin: string): EventId;
   record(payload: EventPayload, cause: EventId): void;
@@ -22,25 +25,34 @@ export interface ForkedCluster {
 
 const ORIGIN = 'fork';
 const PATIENCE_MS = 120_000;
-/** A node that was not up when another one called is called again within 80 ms; a busy machine takes longer. */
+/**
+ * The time to wait for links to connect. A failed connection is retried within 80 ms, or later on a busy
+ * machine.
+ */
 const LINKS_MS = 250;
 const HEAD_START_MS = { min: 600, max: 2_000 };
 
 /**
- * The options of nodes that are to wait until all are there: some take longer than others, and who comes first would stand for
- * election alone.
+ * Returns options with a very long election timeout, so that nodes wait until all are up. Otherwise, the
+ * first node to start would begin an election alone.
  */
 export function patientOptions(protocol: string, options: ProtocolOptions): ProtocolOptions {
   if (!canWait(protocol, options)) return options;
   return { ...options, electionTimeoutMs: { min: PATIENCE_MS, max: PATIENCE_MS } };
 }
 
-/** Without elections there is nothing to wait with, and what a lease rests on cannot change in flight. */
+/**
+ * True if the election timeout can be used to hold nodes back. That needs elections, and no lease reads,
+ * because a lease's options cannot change at runtime.
+ */
 function canWait(protocol: string, options: ProtocolOptions): boolean {
   return !nobodyLeads(protocol) && underLeader(options).reads !== 'lease';
 }
 
-/** The first that the new trace tells: whence it comes, what could not be restored, and what the logs hold. */
+/**
+ * Records the first events of the new trace: the original run, what could not be restored, and the inherited
+ * log entries.
+ */
 export function recordOrigin(cluster: ForkedCluster, { from, restoration, inherited }: ForkedStart): EventId {
   const { nodes, leader, committed, notRestored } = restoration;
   const cause = cluster.recordOperator({ kind: 'fork', from, leader, committed, notRestored, nodes }, ORIGIN);
@@ -48,7 +60,10 @@ export function recordOrigin(cluster: ForkedCluster, { from, restoration, inheri
   return cause;
 }
 
-/** Starts who was up: first those that were paused, which sleep again before the others speak to them. Who led is asked to campaign. */
+/**
+ * Starts the nodes that were up. Paused nodes start first and are paused again before the others contact
+ * them. The former leader is then asked to start an election.
+ */
 export async function startForked(
   cluster: ForkedCluster,
   { restoration }: ForkedStart,
@@ -72,7 +87,10 @@ export async function startForked(
   if (!nobodyLeads(protocol)) await elect(cluster, nodes, leader, options, canWait(protocol, options));
 }
 
-/** The old leader stands for election, for one election timeout alone; then everybody's timers run as they should. */
+/**
+ * Gives the former leader a head start of about one election timeout, and then restores the normal timers on
+ * all nodes.
+ */
 async function elect(
   cluster: ForkedCluster,
   nodes: readonly RestoredNode[],
@@ -95,9 +113,10 @@ async function elect(
 }
 
 /**
- * Every node that came up says the chain hash of its log at the entry that was committed last.
- * @returns those whose logs reach there; they hold the same entries as were committed
- * @throws when one holds others
+ * Verifies the chain hash that each started node reports for the last committed entry.
+ *
+ * @returns The nodes whose logs contain all committed entries.
+ * @throws Error if a node has different entries.
  */
 export function checkCommitted(cluster: ForkedCluster, { restoration }: ForkedStart): NodeId[] {
   const { committed, nodes } = restoration;

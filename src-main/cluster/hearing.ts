@@ -1,19 +1,32 @@
-/** Who of the nodes has taken in what all of them were told. One that hangs keeps nobody waiting for long, and is named. */
+/**
+ * Waits for nodes to acknowledge a message. An unresponsive node is reported after a timeout instead of
+ * blocking the caller.
+ */
 import type { NodeId } from '../consensus/replica.ts';
 
-/** A node that has not answered for so long hangs: stopped from outside, or busy with one thing. */
+/**
+ * A node that has not replied for this long is unresponsive. It may have been stopped externally or be stuck
+ * in a task.
+ */
 export const HEARD_MS_MAX = 5_000;
 
 export const HANGS = `no answer for ${HEARD_MS_MAX / 1_000} s, so it hangs; kill it, or see what keeps it`;
 
 export interface Told {
-  /** Resolves with those that hang; as soon as nobody does, with none. */
+  /**
+   * Resolves with the unresponsive nodes after the timeout, or with an empty list as soon as all have
+   * acknowledged.
+   */
   readonly silent: Promise<readonly NodeId[]>;
-  /** Resolves when the last of them has heard it or is down, however long that takes. */
+  /** Resolves once every node has acknowledged or is down, with no timeout. */
   readonly everybody: Promise<unknown>;
 }
 
-/** @param hearing of each node, what resolves when it has heard or cannot hear any more */
+/**
+ * Tracks the acknowledgements of several nodes.
+ *
+ * @param hearing For each node, a promise that resolves when it has acknowledged or no longer can.
+ */
 export function told(hearing: ReadonlyMap<NodeId, Promise<void>>): Told {
   const silent = new Set(hearing.keys());
   const everybody = Promise.all([...hearing].map(([id, heard]) => heard.then(() => silent.delete(id))));

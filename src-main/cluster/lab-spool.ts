@@ -1,4 +1,6 @@
-/** What the lab itself does to a cluster and sees of it: the trace's source `lab`. Every event is written out at once. */
+/**
+ * Records the lab's own actions and observations, with the source `lab`. Every event is flushed immediately.
+ */
 import { reasonOf } from '../runtime/reason.ts';
 import type { RecordedCommand } from '../trace/model/commands.ts';
 import type { EventId, EventPayload } from '../trace/model/events.ts';
@@ -10,9 +12,9 @@ export class LabSpool {
   #toldBroken = false;
 
   /**
-   * @param untraced events are numbered and forgotten
-   * @param broke hears once that events cannot be written, outside whatever was being done
-   * @throws when the spool cannot be made
+   * @param untraced If true, events are numbered but not written.
+   * @param broke Called once, asynchronously, if events cannot be written.
+   * @throws Error if the spool cannot be created.
    */
   constructor(folder: string, originNs: bigint, untraced: boolean, broke: (error: string) => void) {
     this.#spool = openSpool({ folder, source: 'lab', incarnation: 1, originNs }, untraced);
@@ -26,7 +28,7 @@ export class LabSpool {
     return id;
   }
 
-  /** What somebody asked for; the event is the cause of all that follows. */
+  /** Records an operator command and returns the event's id, which is the cause of the resulting events. */
   recordOperator(command: RecordedCommand, origin: string, refused?: string): EventId {
     return this.record({ kind: 'operator', command, origin, ...(refused === undefined ? {} : { refused }) });
   }
@@ -35,7 +37,9 @@ export class LabSpool {
     this.#write(() => this.#spool.close());
   }
 
-  /** What was not written stays buffered and goes out with the next event that can be. */
+  /**
+   * Runs a write and reports the first failure. Unwritten events stay buffered until a later write succeeds.
+   */
   #write(out: () => void): void {
     try {
       out();

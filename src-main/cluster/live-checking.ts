@@ -1,7 +1,8 @@
 /**
- * Keeps a process at work that checks the run while it goes on. It only reads the spools, so the run never waits for it; one that dies is
- * started again, reads them from the beginning and finds the same once more. Where only windows of the run are kept the beginning is gone
- * by then: what was found stands, and of the other rules the next one can say no more than that something is missing.
+ * Supervises the process that checks a run live. The checker only reads the spools, so it never blocks the
+ * run. If it dies, it is restarted and rereads the spools from the beginning. If only windows are kept, that
+ * beginning is gone. Earlier findings then remain valid, and the other rules can report only that data is
+ * missing.
  */
 import type { ProtocolFacts } from '../checks/model/rule.ts';
 import type { FromFollower, RunStanding, ToFollower } from '../checks/live/follow-messages.ts';
@@ -15,18 +16,21 @@ import type { Reaper } from './reaper.ts';
 export interface RunVerdict {
   readonly rules: RunStanding['rules'];
   readonly keys: number;
-  /** The first findings of each rule, in the order in which they came. */
+  /** The first findings of each rule, in order of arrival. */
   readonly findings: readonly NewFinding[];
 }
 
 const RESTART_MS = 100;
 const EXIT_GRACE_MS = 5_000;
 const FAILURES_MAX = 5;
-/** One that was at work for this long did not fail because of how it was started. */
+/** A checker that ran for this long does not count as a startup failure. */
 const STEADY_MS = 10_000;
-/** Longer without a word, and how the rules stand has grown old by that. */
+/** If the checker is silent for longer than this, the silence is added to its reported lag. */
 const WORD_MS_MAX = 2_000;
-/** The checker says something every second; only a long search in the clients' history keeps it from that. */
+/**
+ * A checker that is silent for this long is killed. It reports every second, except during a long
+ * linearizability search.
+ */
 const SILENCE_MS_MAX = 60_000;
 
 export class LiveChecking {
@@ -38,7 +42,7 @@ export class LiveChecking {
   readonly #known = new Set<string>();
   #child: Child<FromFollower, ToFollower> | undefined;
   #failures = 0;
-  /** When this process said its first word; Infinity before it. */
+  /** When the current process first reported, or Infinity until then. */
   #atWorkMs = Infinity;
   #heardMs = 0;
   #standing: RunStanding | undefined;
@@ -46,12 +50,13 @@ export class LiveChecking {
   #isOver = false;
   #ended: (verdict: RunVerdict | undefined) => void = () => undefined;
   #silence: NodeJS.Timeout | undefined;
-  /** Callers that wait until it knows of all that had happened by a moment. */
+  /** The callers that are waiting for the checker to reach a given time. */
   #waiting: { readonly untilNs: Nanoseconds; readonly knows: () => void }[] = [];
 
   /**
-   * @param found hears of each finding once, also when a later process finds it again
-   * @param reached hears up to when all has been looked at; Infinity once nobody looks any more
+   * @param found Called once for each finding, even if a restarted process finds it again.
+   * @param reached Called with the time up to which events have been checked, and with Infinity once checking
+   *   has ended.
    */
   constructor(
     config: { readonly spoolFolder: string; readonly facts: ProtocolFacts },
@@ -70,7 +75,11 @@ export class LiveChecking {
     return this.#child?.pid;
   }
 
-  /** What it said last; null before the first word, and where no such process can live. @param findings so many stand in the trace */
+  /**
+   * Returns the latest status of the checks. Null before the first report and after checking has ended.
+   *
+   * @param findings The number of findings in the trace.
+   */
   told(findings: number, cluster: Pick<LiveChecks, 'stopsAtFinding' | 'frozenAt'>): LiveChecks | null {
     if (this.#standing === undefined || this.#isOver) return null;
     const { rules, behindMs } = this.#standing;
@@ -86,7 +95,7 @@ export class LiveChecking {
   start(): void {
     const child = new Child<FromFollower, ToFollower>('checker', this.#reaper, (message) => {
       this.#hear();
-      // One that failed says so and leaves.
+      // A checker that fails reports the error and exits.
       if (message.kind !== 'failed') this.#take(message);
     });
     this.#child = child;
@@ -99,15 +108,17 @@ export class LiveChecking {
     this.#hear();
   }
 
-  /** Resolves once it has said what it makes of all that had happened by that moment, or nobody can say any more. */
+  /** Resolves once the checker has processed all events up to `untilNs`, or checking has ended. */
   async knowsAll(untilNs: Nanoseconds): Promise<void> {
     if (this.#isOver) return;
     await new Promise<void>((knows) => this.#waiting.push({ untilNs, knows }));
   }
 
   /**
-   * Call this when every source has ended and the spools still exist. Resolves after the checker has exited, so the spools can be removed.
-   * @returns undefined if no checker process could finish
+   * Finishes checking. Call this when every source has ended and the spools still exist. It resolves after
+   * the checker has exited, so the spools can then be removed.
+   *
+   * @returns Undefined if no checker process could finish.
    */
   async finish(): Promise<RunVerdict | undefined> {
     const verdict = await new Promise<RunVerdict | undefined>((resolve) => {
@@ -120,7 +131,7 @@ export class LiveChecking {
     return verdict;
   }
 
-  /** Ends the process without a verdict. */
+  /** Kills the checker without a verdict. */
   async abandon(): Promise<void> {
     this.#end(undefined);
     this.#child?.signal('SIGKILL');
@@ -139,7 +150,7 @@ export class LiveChecking {
     if (kind === 'finished') this.#end({ rules, keys: standing.keys, findings: this.#findings });
   }
 
-  /** A rule that was seen broken is, also where this process could not see it. */
+  /** Keeps a rule marked as violated if it has findings, even if the current process did not see them. */
   #withFindings(standing: RuleStanding): RuleStanding {
     const { rule, checked, violations } = standing;
     const found = this.#findings.filter((finding) => finding.rule === rule).length;
@@ -162,7 +173,8 @@ export class LiveChecking {
   }
 
   #again(): void {
-    // Once the run has ended somebody waits, so there only so many are tried, however long each of them lasts.
+    // Once the run has ended, a caller is waiting, so restarts are limited regardless of how long each
+    // process lasts.
     if (!this.#isEnding && performance.now() - this.#atWorkMs > STEADY_MS) this.#failures = 0;
     if (++this.#failures > FAILURES_MAX) {
       this.#end(undefined);

@@ -1,4 +1,4 @@
-/** Keeps the load process of a run at work: one that dies is started again and goes on with the workload asked for last. */
+/** Supervises the load process of a run. If it dies, it is restarted with the latest workload. */
 import type { NodeId } from '../consensus/replica.ts';
 import type {
   CallResult,
@@ -16,20 +16,23 @@ import { streamSeed } from '../node/stream-seed.ts';
 
 export interface Workload {
   clients: number;
-  /** Operations due a second, over all clients; absent: each client calls again when it was answered. */
+  /**
+   * The total operations per second. If absent, each client starts its next operation when the last one
+   * completes.
+   */
   perSecond?: number | undefined;
   keys: number;
   valueBytes: number;
-  /** Share of reads, 0 to 1. */
+  /** The fraction of operations that are reads, from 0 to 1. */
   readRatio: number;
 }
 
-/** Why no operation can be taken now. */
+/** Thrown if the load process is not available to run an operation. */
 export class NoLoad extends Error {}
 
 const RESTART_MS = 100;
 const FAILURES_MAX = 5;
-/** One that lasted this long did not fail because of how it was started. */
+/** A process that ran for this long does not count as a startup failure. */
 const STEADY_MS = 10_000;
 
 export class Load {
@@ -48,7 +51,7 @@ export class Load {
   #callCount = 0;
   #ending = false;
 
-  /** `start` is sent to every incarnation, with its own number and seed. */
+  /** `start` is sent to every incarnation, each with its own number and seed. */
   constructor(start: LoadStart, reaper: Reaper, record: (payload: EventPayload) => void) {
     this.#start = start;
     this.#reaper = reaper;
@@ -69,20 +72,20 @@ export class Load {
     this.#child?.send({ kind: 'workload', ...workload });
   }
 
-  /** The clients' clock stands still, also in later incarnations, or goes on. */
+  /** Freezes or resumes the clients' clock, including in later incarnations. */
   standStill(on: boolean): void {
     if (on === this.#standsStill) return;
     this.#standsStill = on;
     this.#child?.send({ kind: 'stand-still', on });
   }
 
-  /** Where the nodes are from now on, also for later incarnations. */
+  /** Updates the node addresses, including for later incarnations. */
   tellMembers(members: readonly PeerAddress[]): void {
     this.#start = { ...this.#start, members: [...members] };
     this.#child?.send({ kind: 'members', members: [...members] });
   }
 
-  /** Rejects with the reason when it cannot run. */
+  /** Starts a load process. Rejects with the reason if it cannot start. */
   async start(): Promise<void> {
     const of = ++this.#incarnation;
     let error: string | undefined;
@@ -134,11 +137,14 @@ export class Load {
       return;
     }
     setTimeout(() => {
-      if (!this.#ending) this.start().catch(() => undefined); // its exit comes back here
+      if (!this.#ending) this.start().catch(() => undefined); // The exit handler retries a failed start.
     }, RESTART_MS * this.#failures);
   }
 
-  /** One operation of the console. Resolves also for failed and unknown outcomes; rejects with {@link NoLoad} when none can be taken. */
+  /**
+   * Runs one console operation. It also resolves for failed and unknown outcomes, and rejects with {@link
+   * NoLoad} if the load process is not running.
+   */
   call(call: ClientCall, cause: EventId, node?: NodeId): Promise<CallResult> {
     const child = this.#child;
     if (!child?.running) {
@@ -159,7 +165,7 @@ export class Load {
     });
   }
 
-  /** Watches the workload for so long. Rejects when the load process ends before. */
+  /** Measures the workload for `ms` milliseconds. Rejects if the load process exits first. */
   measure(ms: number): Promise<Measured> {
     const child = this.#child;
     if (!child?.running) return Promise.reject(new NoLoad('There is no load process to measure.'));
@@ -174,14 +180,14 @@ export class Load {
     });
   }
 
-  /** Lets what is under way complete; kills it after `graceMs`. */
+  /** Lets operations in flight complete, and kills the process after `graceMs`. */
   async stop(graceMs: number): Promise<void> {
     this.#ending = true;
     this.#child?.send({ kind: 'stop' });
     await this.#child?.leave(graceMs);
   }
 
-  /** Ends it without ceremony. */
+  /** Kills the process immediately. */
   async abandon(): Promise<void> {
     this.#ending = true;
     this.#child?.signal('SIGKILL');

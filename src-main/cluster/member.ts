@@ -1,76 +1,88 @@
-/** One member of a running cluster: a process through all its incarnations, with its disk. Our own nodes are the first that can be one. */
+/**
+ * The interface of a cluster member: a process across all its incarnations, with its disk. `NodeChild`
+ * implements it for Quorum Lab's own nodes.
+ */
 import type { OptionChanges, ProtocolOptions } from '../consensus/protocols.ts';
 import type { ChainHash, NodeId, OperatorInput, StorageId } from '../consensus/replica.ts';
 import type { PeerAddress, ReleaseHow, WhichHeld } from '../node/node-messages.ts';
 import type { EventId } from '../trace/model/events.ts';
 import type { ActingFault } from '../trace/model/faults/fault.ts';
 
-/** A member or a load process that is asked to stop has this long for it. */
+/** How long a member or load process has to shut down gracefully. */
 export const STOP_GRACE_MS = 5_000;
 
-/** The facts about a member that scenarios can ask for. */
+/** The facts about a member that scenarios can query. */
 export interface StagedNode {
   readonly id: NodeId;
   readonly alive: boolean;
-  /** Up, and past its start: it listens and takes part. */
+  /** True once the member has finished starting and is listening. */
   readonly ready: boolean;
   readonly paused: boolean;
-  /** The id that its disk carries. */
+  /** The storage id of the member's disk. */
   readonly storageId: StorageId;
 }
 
 export interface Member extends StagedNode {
   readonly pid: number | undefined;
   readonly incarnation: number;
-  /** The member takes no part any more and is not started. */
+  /** True if the member was removed from the cluster and is not started again. */
   readonly removed: boolean;
-  /** The chain hash that it was to say when it came up; undefined where its log does not reach so far. */
+  /**
+   * The chain hash that the member was asked to report at startup. Undefined if its log does not have that
+   * entry.
+   */
   readonly hash: ChainHash | undefined;
-  /** Why the last incarnation failed, in its own words. */
+  /** The error that the last incarnation reported, if it failed. */
   readonly error: string | undefined;
-  /** Folder of its disk. */
+  /** The member's data folder. */
   readonly folder: string;
-  /** The file outside of its disk that knows what was written last. */
+  /** The file outside the data folder that records the last write. */
   readonly witness: string | undefined;
-  /** Folder of the copy of its disk that was made last, if there is one. */
+  /** The folder of the latest copy of the member's disk, if one was made. */
   readonly diskCopy: string;
   readonly hasDiskCopy: boolean;
 
   /**
-   * Starts a new incarnation on its own disk. Rejects with the reason when it cannot run, with `Refused` where the member says so. A member has
-   * one process: whoever asks for a start while another one's is under way gets that one.
+   * Starts a new incarnation from the member's disk. Rejects if it cannot start, with `Refused` if the member
+   * itself reports why. If a start is already in progress, it waits for that one.
    */
   start(cause?: EventId): Promise<void>;
-  /** SIGKILL. Resolves when the process has gone and its end is recorded. */
+  /** Sends SIGKILL. Resolves when the process has exited and the exit is recorded. */
   kill(cause?: EventId): Promise<void>;
-  /** Orderly stop; a paused process is resumed for it; SIGKILL after `graceMs`. */
+  /** Shuts down gracefully, resuming a paused process first. Sends SIGKILL after `graceMs`. */
   stop(graceMs: number, cause?: EventId): Promise<void>;
   pause(cause?: EventId): void;
   resume(cause?: EventId): void;
-  /** Stops it if it is up, and lets no start happen after that. */
+  /** Stops the member if it is up, and prevents any later start. */
   retire(graceMs: number): Promise<void>;
-  /** Stops it if it is up; it is not started again unless it comes back. */
+  /** Stops the member if it is up. It is not started again unless it is added back. */
   remove(graceMs: number, cause?: EventId): Promise<void>;
-  /** Ends it without ceremony: the run it belongs to never began. */
+  /** Kills the member immediately, because its run failed to start. */
   abandon(): Promise<void>;
 
-  /** The disk of a member that is down gives way to an empty one; on it the member knows nobody until it is told. */
+  /** Gives a stopped member an empty disk and no configuration. */
   comeBackEmpty(storageId: StorageId): void;
-  /** Copies its disk as it stands at one moment: a process that runs is stopped for as long as that takes. */
+  /** Makes a consistent copy of the disk. A running process is paused while it is copied. */
   copyDisk(cause?: EventId): Promise<void>;
 
-  /** Where the others are from now on, also for later incarnations. */
+  /** Updates the node addresses, including for later incarnations. */
   tellMembers(members: readonly PeerAddress[]): void;
   /**
-   * Which faults concern it, also for later incarnations. Resolves when they act, or as soon as it cannot say so because it is paused or
-   * down; as long as it hangs it does neither.
+   * Sets the member's faults, including for later incarnations. Resolves when they are in effect, or right
+   * away if the member is paused or down. It stays pending while the member is unresponsive.
    */
   tellFaults(faults: readonly ActingFault[]): Promise<void>;
-  /** @returns how many messages were released; undefined if it did not say */
+  /** Releases held messages and returns how many were released, or undefined if the member did not reply. */
   release(which: WhichHeld, how: ReleaseHow, cause: EventId): Promise<number | undefined>;
-  /** Since when the message waits that its doors have held longest; Infinity while they hold none, undefined when it does not say. */
+  /**
+   * Returns the arrival time of the oldest held message. It is Infinity if none is held, and undefined if the
+   * member did not reply.
+   */
   heldSinceNs(): Promise<number | undefined>;
-  /** Goes by these options from now on, later incarnations too; `changes` is how they differ from those that it runs by. */
+  /**
+   * Sets the member's options, including for later incarnations. `changes` is the difference from its current
+   * options.
+   */
   setOptions(options: ProtocolOptions, changes: OptionChanges, cause: EventId): void;
   operate(command: OperatorInput, cause: EventId): void;
 }

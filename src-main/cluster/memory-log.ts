@@ -1,13 +1,16 @@
-/** How much memory each process of a run holds, from its start to its end. */
+/** Tracks the memory use of each process of a run. */
 import { usageOf } from './process-usage.ts';
 
-/** Name and process id of each that is up: a node by its name, else `load`, `recorder`, `checker`, `audit`, `lab`. */
+/**
+ * The name and pid of each running process. A node has its own name, and the others are `load`, `recorder`,
+ * `checker`, `audit` and `lab`.
+ */
 export type NamedProcesses = Iterable<readonly [name: string, pid: number | undefined]>;
 
 export interface ProcessMemory {
-  /** All incarnations of a node as one. */
+  /** The process name. All incarnations of a node count as one process. */
   process: string;
-  /** Resident, when it was first looked at; at its highest; when it was looked at last. */
+  /** The resident memory in the first sample. `maxBytes` is the peak, and `lastBytes` is the last sample. */
   firstBytes: number;
   maxBytes: number;
   lastBytes: number;
@@ -24,7 +27,10 @@ export class MemoryLog {
     this.#processes = processes;
   }
 
-  /** Looks once more, and no more. Empty where the system does not tell (`usageOf`). */
+  /**
+   * Takes a final sample and returns the results. They are empty if the system does not report memory use
+   * (see `usageOf`).
+   */
   end(): ProcessMemory[] {
     clearInterval(this.#timer);
     this.#look();
@@ -34,7 +40,7 @@ export class MemoryLog {
   #look(): void {
     for (const [name, pid] of this.#processes()) {
       const bytes = pid === undefined ? 0 : (usageOf(pid)?.rssBytes ?? 0);
-      // One that is just ending holds nothing any more, and that is not what it held last.
+      // An exiting process reports zero, which must not replace its last real sample.
       if (bytes === 0) continue;
       const seen = this.#seen.get(name);
       if (seen === undefined)

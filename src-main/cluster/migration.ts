@@ -1,4 +1,7 @@
-/** Traces from elsewhere that an earlier version recorded: to bring one to this version takes the longer the more it holds. */
+/**
+ * Migrates external traces that an earlier version recorded. The time that this takes grows with the size of
+ * the trace.
+ */
 import { statSync } from 'node:fs';
 import type { FromWriter, ToWriter } from '../trace/trace-messages.ts';
 import { Child } from './child.ts';
@@ -12,7 +15,7 @@ export interface MigrationLimits extends ProcessLimits {
 const MS_MAX_AT_LEAST = 10_000;
 const MS_PER_MIB_MAX = 200;
 
-/** For the process that does it. */
+/** Returns the resource limits for the process that migrates a file. */
 export function migrationLimits(file: string): MigrationLimits {
   const bytes = statSync(file, { throwIfNoEntry: false })?.size ?? 0;
   const msMax = Math.max(MS_MAX_AT_LEAST, Math.round((bytes / 2 ** 20) * MS_PER_MIB_MAX));
@@ -20,8 +23,8 @@ export function migrationLimits(file: string): MigrationLimits {
 }
 
 /**
- * Has a process of its own bring the file to this version where it lies; it must share nothing with an original elsewhere. Rejects with a
- * sentence that calls the file `name`.
+ * Migrates a file to the current version in place, in a separate process. The file must be an independent
+ * copy. Rejects with a user-facing message that refers to the file as `name`.
  */
 export async function migrateTrace(file: string, name: string, reaper: Reaper): Promise<void> {
   const limits = migrationLimits(file);

@@ -1,4 +1,4 @@
-/** One node's process through all its incarnations. */
+/** Manages a node's process across all its incarnations. */
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { setTimeout as wait } from 'node:timers/promises';
 import { EMPTY_CONFIGURATION } from '../consensus/configuration.ts';
@@ -26,7 +26,10 @@ import { streamSeed } from '../node/stream-seed.ts';
 
 export interface NodeProcessEvents {
   record(payload: EventPayload, cause?: EventId): void;
-  /** The node went down and nobody here had asked for it: `kill` (a signal), `stop` or `crash`. */
+  /**
+   * Called when the node goes down without the lab stopping it. `type` is `kill` (by a signal), `stop` or
+   * `crash`.
+   */
   down(node: NodeId, type: string, parameters: object): void;
   changed(): void;
 }
@@ -34,10 +37,12 @@ export interface NodeProcessEvents {
 const FAILED_GRACE_MS = 2_000;
 const STOPPED_MS_MAX = 100;
 const STOPPED_LOOK_MS = 2;
-/** Its state follows its name, which is in brackets: stopped, or a zombie. */
+/**
+ * Matches a stopped or zombie process in `/proc/<pid>/stat`, where the state follows the name in parentheses.
+ */
 const STANDING = /\) [TtZ] /;
 
-/** A node of our own. */
+/** A cluster member that runs Quorum Lab's own node process. */
 export class NodeChild implements Member {
   readonly id: NodeId;
   readonly diskCopy: string;
@@ -50,10 +55,10 @@ export class NodeChild implements Member {
   #error: string | undefined;
   #ending: { how: 'killed' | 'stopped'; cause?: EventId } | undefined;
   #ended: Promise<void> = Promise.resolve();
-  /** The start of the incarnation at hand. */
+  /** The start of the current incarnation. */
   #started: Promise<void> = Promise.resolve();
   #ready = false;
-  /** The disk that it has now holds something: the node was up on it once. */
+  /** True once the node has run on its current disk, so the disk must not be empty. */
   #hasRun = false;
   #retired = false;
   readonly #answers = new Answers<number>();
@@ -61,7 +66,7 @@ export class NodeChild implements Member {
   #removed = false;
   #hash: ChainHash | undefined;
 
-  /** @param diskCopy where a copy of its disk is kept */
+  /** @param diskCopy The folder for a copy of the node's disk. */
   constructor(start: NodeStart, diskCopy: string, reaper: Reaper, events: NodeProcessEvents) {
     this.id = start.id;
     this.diskCopy = diskCopy;
@@ -190,7 +195,7 @@ export class NodeChild implements Member {
       }
       this.#events.changed();
     });
-    // The seed differs by incarnation, or a restarted node would draw the timeouts of its first life again.
+    // Each incarnation gets its own seed. Otherwise, a restarted node would repeat the same timeouts.
     child.send({
       ...this.#start,
       incarnation: of,
@@ -200,7 +205,7 @@ export class NodeChild implements Member {
     try {
       await child.started();
     } catch (error) {
-      // A process that said why leaves by itself; one that said nothing is ended.
+      // A process that reported an error exits by itself. Any other is killed after the grace period.
       await child.leave(FAILED_GRACE_MS);
       await this.#ended;
       throw error;
@@ -260,7 +265,7 @@ export class NodeChild implements Member {
   }
 
   resume(cause?: EventId): void {
-    // Recorded first: nothing the node does again may be older than the record of its waking.
+    // Record this first, so that none of the node's next events comes before the resume event.
     this.#events.record({ kind: 'process-resumed', node: this.id }, cause);
     this.#paused = false;
     this.#child?.signal('SIGCONT');
@@ -282,7 +287,7 @@ export class NodeChild implements Member {
   async tellFaults(faults: readonly ActingFault[]): Promise<void> {
     this.#start = { ...this.#start, faults };
     if (!this.alive || this.#paused) {
-      // Read as soon as it goes on.
+      // A paused node reads this as soon as it resumes.
       this.#child?.send({ kind: 'faults', version: ++this.#version, faults });
       return;
     }
@@ -324,13 +329,16 @@ export class NodeChild implements Member {
   }
 }
 
-/** A signal takes effect a little after it was sent. Where the system cannot be asked, that is waited for. */
+/**
+ * Waits for SIGSTOP to take effect. If the system does not report the process state, it waits for the whole
+ * timeout.
+ */
 async function isStopped(pid: number): Promise<void> {
   const deadline = performance.now() + STOPPED_MS_MAX;
   while (performance.now() < deadline && !STANDING.test(statusOf(pid))) await wait(STOPPED_LOOK_MS);
 }
 
-/** What Linux says of a process; nothing elsewhere, and of one that has gone. */
+/** Returns `/proc/<pid>/stat`, or an empty string on other systems or if the process has exited. */
 function statusOf(pid: number): string {
   try {
     return readFileSync(`/proc/${pid}/stat`, 'utf8');

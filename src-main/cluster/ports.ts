@@ -1,26 +1,29 @@
 /**
- * Ports for the nodes' listeners: outside the ephemeral range where it leaves room, because a client that retries a dead port inside it
- * can be connected to itself; and a block of them for each cluster, because a node that is down holds no port and must find its own when it
- * comes back.
+ * Allocates the ports on which nodes listen. Ports are outside the ephemeral range if possible, because a
+ * client that retries a closed port in that range can connect to itself. Each cluster reserves a whole block,
+ * so that a node gets its own port back after a restart.
  */
 import { readFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:net';
 
 const LOWEST = 20_000;
 const HIGHEST = 32_700;
-/** The first is the claim; the others are for nodes, twice as many as they are, as a stranger may listen anywhere. */
+/**
+ * The ports per block. The first marks the reservation. There are about twice as many others as needed,
+ * because other programs may use some.
+ */
 const BLOCK = 20;
-/** A cluster's nodes are n1 to n9. */
+/** The number of free ports required, because a cluster has up to nine nodes. */
 const FREE_MIN = 9;
 const LINUX_RANGE_FILE = '/proc/sys/net/ipv4/ip_local_port_range';
 
-/** Ports that the system gives to whoever asks for any. */
+/** The range of ephemeral ports, which the operating system assigns automatically. */
 interface Range {
   readonly low: number;
   readonly high: number;
 }
 
-/** Ports that no other cluster on this machine takes, whether somebody listens on them or not. */
+/** A block of ports that no other cluster on this machine uses, even while a node is down. */
 export class ClusterPorts {
   readonly #claim: Server;
   readonly #ports: readonly number[];
@@ -32,10 +35,11 @@ export class ClusterPorts {
   }
 
   /**
-   * Claims a block by listening on its first port, which the operating system grants to one process only and takes back when that
-   * ends, however it ends. The search begins at a place that `random` chooses. Rejects when no block is free.
+   * Reserves a block by listening on its first port. The operating system grants that port to only one
+   * process, and frees it when the process exits. The search starts at a block chosen by `random`. Rejects if
+   * no block is free.
    *
-   * @param rangeFile where Linux says which ports are ephemeral
+   * @param rangeFile The Linux file that holds the ephemeral port range.
    */
   static async claim(
     random: () => number = Math.random,
@@ -46,7 +50,7 @@ export class ClusterPorts {
     const start = Math.floor(random() * count);
     const blocks = Array.from({ length: count }, (_, offset) => LOWEST + ((start + offset) % count) * BLOCK);
     const isOutside = (first: number): boolean => first + BLOCK <= ephemeral.low || first > ephemeral.high;
-    // Servers with many connections are tuned to have nearly all ports ephemeral.
+    // Fall back to ephemeral ports, because some servers are tuned to make nearly all ports ephemeral.
     for (const first of [...blocks.filter(isOutside), ...blocks.filter((block) => !isOutside(block))]) {
       const claim = await listen(first);
       if (claim === undefined) continue;
@@ -61,7 +65,8 @@ export class ClusterPorts {
   }
 
   /**
-   * One of the block that is not in `taken`; that of a node that was removed comes last, as others may still try to reach it there.
+   * Returns a port that is not in `taken`. The port of a removed node is reused last, because other nodes may
+   * still try to reach it.
    */
   next(taken: readonly number[]): number {
     for (let tried = 0; tried < this.#ports.length; tried++) {
@@ -71,15 +76,16 @@ export class ClusterPorts {
     throw new Error(`All ${this.#ports.length} ports of this cluster are taken.`);
   }
 
-  /** Other clusters may have them. */
+  /** Releases the block for other clusters. */
   release(): void {
     this.#claim.close();
   }
 }
 
 /**
- * The ports of a block behind its first. Linux gives outgoing connections every second port of the ephemeral range, from its lowest on, as
- * long as there are any: these come last, as one could be taken while its node is down.
+ * Returns the ports of a block after its first, safest first. Linux prefers every second port of the
+ * ephemeral range for outgoing connections. Those come last, because one could be taken while its node is
+ * down.
  */
 function quietFirst(first: number, { low }: Range): number[] {
   const ports = Array.from({ length: BLOCK - 1 }, (_, offset) => first + 1 + offset);
@@ -92,12 +98,12 @@ function ephemeralRange(file: string): Range {
     const [low, high] = readFileSync(file, 'utf8').trim().split(/\s+/).map(Number);
     if (low !== undefined && high !== undefined && low <= high) return { low, high };
   } catch {
-    // Not Linux: the range that IANA reserves for it.
+    // On other systems, assume the IANA ephemeral range.
   }
   return { low: 49_152, high: 65_535 };
 }
 
-/** @returns undefined when somebody listens there */
+/** Listens on a port, or returns undefined if it is in use. */
 function listen(port: number): Promise<Server | undefined> {
   return new Promise((resolve) => {
     const server = createServer((stranger) => stranger.destroy());

@@ -1,10 +1,14 @@
-/** Who goes first on a machine that has too few processors for all: the cluster, which is what is being measured. */
+/**
+ * Lowers the CPU priority of helper processes, so that the cluster being measured runs first on a busy
+ * machine.
+ */
 import { execFile } from 'node:child_process';
 import { constants, setPriority } from 'node:os';
 
 /**
- * Leaves a process what the others do not want. On Linux it is scheduled as idle, which gives way to others at once; a nice value
- * alone lets it go on until its slice is over, and that is longer than a commit takes. Without privileges this cannot be taken back.
+ * Makes a process use only idle CPU time. On Linux, it uses the idle scheduling class, which is preempted
+ * immediately. With only a nice value, the process would finish its time slice, which takes longer than a
+ * commit. This cannot be undone without privileges.
  */
 export function giveWay(pid: number): void {
   if (process.platform !== 'linux') {
@@ -20,6 +24,6 @@ function niceness(pid: number): void {
   try {
     setPriority(pid, constants.priority.PRIORITY_LOW);
   } catch {
-    // It has ended, or the system forbids it: then everybody is alike.
+    // The process has exited or the system forbids the change, so it keeps its normal priority.
   }
 }

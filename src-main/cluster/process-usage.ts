@@ -1,26 +1,27 @@
-/** What a process has taken of the processor and holds in memory, as far as the system tells. */
+/** Reads the CPU and memory use of a process, where the system reports it. */
 import { readFileSync } from 'node:fs';
 
 export interface ProcessUsage {
-  /** User and system time since its start. */
+  /** The user and system time since the process started. */
   cpuMs: number;
   rssBytes: number;
-  /** Through read calls, from disk or from the system's cache. */
+  /** The bytes read through read calls, from disk or from the page cache. */
   readBytes: number;
 }
 
-/** Linux counts in hundredths of a second, whatever its clock does. */
+/** Linux reports CPU time in hundredths of a second, regardless of the kernel's tick rate. */
 const MS_PER_TICK = 10;
 
-/** Elsewhere there is no `/proc`. */
+/** True if the system reports process usage. Only Linux has `/proc`. */
 export const TELLS_USAGE = process.platform === 'linux';
 
-/** Undefined once it has ended, and where the system does not tell. */
+/** Returns the usage of a process, or undefined if it has exited or the system does not report it. */
 export function usageOf(pid: number): ProcessUsage | undefined {
   if (!TELLS_USAGE) return undefined;
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, 'latin1');
-    // The command's name stands in parentheses and may hold anything; the fields behind it are counted from the state on.
+    // The command name is in parentheses and can contain any character, so count the fields after it,
+    // starting with the state.
     const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
     const status = readFileSync(`/proc/${pid}/status`, 'latin1');
     return {
@@ -33,7 +34,10 @@ export function usageOf(pid: number): ProcessUsage | undefined {
   }
 }
 
-/** Not every system lets a process look at this figure, even of its own children. */
+/**
+ * Returns the bytes that a process has read, or 0 if the system denies access, which some do even for child
+ * processes.
+ */
 function readBytesOf(pid: number): number {
   try {
     return Number(/^rchar: (\d+)/m.exec(readFileSync(`/proc/${pid}/io`, 'latin1'))?.[1] ?? 0);

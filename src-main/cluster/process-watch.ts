@@ -1,19 +1,30 @@
-/** Ends a child that takes more than it was given: a file from somebody else may be made to be slow or to fill the memory. */
+/**
+ * Kills a child process that exceeds its limits, because an untrusted file may be crafted to exhaust CPU or
+ * memory.
+ */
 import type { Child } from './child.ts';
 import { TELLS_USAGE, usageOf } from './process-usage.ts';
 
 export interface ProcessLimits {
-  /** The memory of the whole process; where the system does not tell, its heap limit alone bounds it. */
+  /** The limit on resident memory. If the system does not report it, only the heap limit applies. */
   rssBytesMax: number;
-  /** Processor time for one piece of work, so that a busy machine refuses nothing. */
+  /**
+   * The CPU time limit per task. Using CPU time means that a busy machine does not cause false rejections.
+   */
   cpuMsMax: number;
-  /** Clock time for one piece of work; less where the system does not tell processor time, see {@link BUSY_TIMES}. */
+  /**
+   * The wall-clock limit per task. It is lower if the system does not report CPU time (see {@link
+   * BUSY_TIMES}).
+   */
   wallMsMax: number;
 }
 
-/** Where the system does not tell processor time, clock time stands for it: other work may make a machine so many times slower. */
+/**
+ * If CPU time is not available, the wall-clock limit is this multiple of the CPU limit, to allow for a busy
+ * machine.
+ */
 const BUSY_TIMES = 6;
-/** A value of some ten megabytes can be read between two looks, so they are close to each other. */
+/** The polling interval is short, because a process can read tens of megabytes between two polls. */
 const LOOK_MS = 25;
 
 export class ProcessWatch {
@@ -23,7 +34,7 @@ export class ProcessWatch {
   #timer: NodeJS.Timeout | undefined;
   #cpuMsBefore = 0;
   #sinceMs = 0;
-  /** Why it was ended, for a sentence such as "it … and was ended"; undefined when it was not. */
+  /** The limit that was exceeded, as a phrase for "it … and was stopped". Undefined if none was. */
   exceeded: string | undefined;
 
   constructor(
@@ -34,7 +45,7 @@ export class ProcessWatch {
     this.#tellsUsage = tellsUsage;
   }
 
-  /** A piece of work begins now, and what was spent before does not count. `fromStart`: that of starting the process does. */
+  /** Starts timing a new task. Earlier CPU time does not count, unless `fromStart` is true. */
   begin(limits: ProcessLimits, fromStart = false): void {
     const wallMsMax = this.#tellsUsage ? Infinity : BUSY_TIMES * limits.cpuMsMax;
     this.#limits = { ...limits, wallMsMax: Math.min(limits.wallMsMax, wallMsMax) };
