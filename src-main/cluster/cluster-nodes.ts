@@ -109,8 +109,8 @@ export class ClusterNodes {
       const there = this.present.map((present) => present.id).join(', ');
       throw new Refused(
         node === undefined
-          ? `There is no node ${id} in this cluster; it has ${there}.`
-          : `${id} was removed from this cluster; it has ${there}.`,
+          ? `There is no node ${id} in this cluster. Its nodes are ${there}.`
+          : `${id} was removed from this cluster. The remaining nodes are ${there}.`,
       );
     }
     return node;
@@ -122,7 +122,7 @@ export class ClusterNodes {
    */
   join(id: NodeId): Member {
     const known = this.#nodes.find((candidate) => candidate.id === id);
-    if (known?.removed === false) throw new Refused(`There is a node ${id} in this cluster already.`);
+    if (known?.removed === false) throw new Refused(`This cluster already has a node ${id}.`);
     const others = this.#addresses.filter((address) => address.id !== id);
     const port = this.#ports.next(others.map((address) => address.port));
     this.#addresses = [...others, { id, port }].sort((a, b) => byNumber(a.id, b.id));

@@ -105,7 +105,7 @@ export class Cluster implements RunningCluster {
   }
 
   bookmark(change: BookmarkChange): Promise<void> {
-    if (!this.#run.recording) return Promise.reject(new Error('This run is not recorded.'));
+    if (!this.#run.recording) return Promise.reject(new Error('This run is not being recorded.'));
     return this.#run.recording.bookmark(change);
   }
 
@@ -121,7 +121,7 @@ export class Cluster implements RunningCluster {
   async inject(fault: Fault, cause?: EventId, forMs?: number): Promise<FaultId> {
     this.#demandRunning();
     const missed = missesPoint(this.protocol, fault);
-    if (missed !== undefined) throw new Refused(`It would not die: ${missed}.`);
+    if (missed !== undefined) throw new Refused(`This fault would never trigger: ${missed}.`);
     return this.#run.faults.inject(fault, cause, forMs);
   }
 
@@ -143,9 +143,10 @@ export class Cluster implements RunningCluster {
     this.#demandRunning();
     const receiver = this.node(node);
     if (!receiver.alive || receiver.paused)
-      throw new Refused(`${node} is ${receiver.alive ? 'paused' : 'down'} and cannot release anything.`);
+      throw new Refused(`${node} is ${receiver.alive ? 'paused' : 'down'} and cannot release held messages.`);
     const released = await receiver.release(which, how, cause);
-    if (released === undefined) throw new Refused(`${node} did not say what became of its held messages.`);
+    if (released === undefined)
+      throw new Refused(`${node} did not confirm that it released its held messages.`);
     return released;
   }
 
@@ -208,7 +209,7 @@ export class Cluster implements RunningCluster {
     this.#demandRunning();
     const node = this.node(id);
     if (!node.alive || node.paused)
-      throw new Refused(`${id} is ${node.alive ? 'paused' : 'down'} and cannot hear a command.`);
+      throw new Refused(`${id} is ${node.alive ? 'paused' : 'down'} and cannot receive commands.`);
     node.operate(command, cause);
   }
 
@@ -244,10 +245,10 @@ export class Cluster implements RunningCluster {
   async copyDisk(id: NodeId, cause?: EventId): Promise<void> {
     this.#demandRunning();
     const node = this.node(id);
-    if (node.alive && !node.ready) throw new Refused(`${id} is still starting; copy its disk once it is up.`);
+    if (node.alive && !node.ready) throw new Refused(`${id} is still starting. Copy its disk once it is up.`);
     const obstacle = node.alive ? pauseObstacle() : undefined;
     if (obstacle !== undefined)
-      throw new Refused(`${obstacle}, so the disk of a node that runs cannot be copied: stop ${id} first.`);
+      throw new Refused(`${obstacle}, so the disk of a running node cannot be copied. Stop ${id} first.`);
     await node.copyDisk(cause);
   }
 

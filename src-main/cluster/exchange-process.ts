@@ -52,7 +52,7 @@ export const EXPORT_LIMITS: ErrandLimits = {
   rssBytesMax: 1_536 * 2 ** 20,
 };
 
-const CANCELLED = 'It was cancelled; nothing was written.';
+const CANCELLED = 'Cancelled. Nothing was written.';
 
 export function startExport(
   options: Omit<ExportOptions, 'part'>,
@@ -141,7 +141,9 @@ function start<T>(
     if (outcome !== undefined) return outcome;
     if (failure === undefined && bounded !== undefined)
       failure = refusalOf(errand.kind, bounded.name, exit, watch?.exceeded);
-    throw failure ?? new Error(exit.lastWords ?? `The ${errand.kind} ended without a word.`);
+    throw (
+      failure ?? new Error(exit.lastWords ?? `The ${errand.kind} ended unexpectedly, with no error message.`)
+    );
   });
   return {
     outcome: finished,
@@ -171,9 +173,9 @@ function refusalOf(
   exit: ChildExit,
   exceeded: string | undefined,
 ): Error | undefined {
-  const how = exceeded ?? (ranOutOfHeap(exit) ? 'took more memory than it may' : undefined);
+  const how = exceeded ?? (ranOutOfHeap(exit) ? 'exceeded its memory limit' : undefined);
   if (how === undefined) return undefined;
   return new ExchangeRefused(
-    `${name} cannot be ${what}ed: its ${what} ${how} and was ended; nothing was written. It is damaged, or made to do harm; get it again from where it came.`,
+    `${name} cannot be ${what}ed: the ${what} ${how} and was stopped. Nothing was written. The file may be damaged or malicious, so get a fresh copy from its source.`,
   );
 }

@@ -339,7 +339,8 @@ export class FaultBook {
 
 /** Throws {@link Refused} if any node is unresponsive. */
 function demandNone(silent: readonly NodeId[]): void {
-  if (silent.length > 0) throw new Refused(`${silent.join(' and ')} did not hear of it: ${HANGS}.`);
+  if (silent.length > 0)
+    throw new Refused(`${silent.join(' and ')} did not acknowledge the change: ${HANGS}.`);
 }
 
 function nodesOf(faults: readonly Fault[]): NodeId[] {

@@ -16,15 +16,15 @@ const KEPT_STEPS = 2 ** 32;
 export function demandPossible(fault: NodeFault, node: Member): void {
   const { type } = fault;
   const obstacle = type === 'pause' ? pauseObstacle() : undefined;
-  if (obstacle !== undefined) throw new Refused(`${obstacle}, so a node cannot be paused here.`);
+  if (obstacle !== undefined) throw new Refused(`${obstacle}, so nodes cannot be paused on this system.`);
   const refusal = refusalOf(fault, node);
   if (refusal !== undefined) throw new Refused(refusal);
   if (type === 'bit-rot') {
     const nothing = nothingToRot(node.folder, fault.file);
-    if (nothing !== undefined) throw new Refused(`No bit of ${node.id} can be flipped: ${nothing}.`);
+    if (nothing !== undefined) throw new Refused(`Cannot flip a bit on ${node.id}: ${nothing}.`);
   }
   if (type === 'stale-disk' && !node.hasDiskCopy)
-    throw new Refused(`There is no copy of the disk of ${node.id}: make one first (copy-disk).`);
+    throw new Refused(`There is no copy of the disk of ${node.id}. Make one first with copy-disk.`);
 }
 
 /** Fills in a fault's random parameters when it starts, so that the recorded fault is complete. */

@@ -79,7 +79,7 @@ export async function startForked(
       { kind: 'process-exited', node: id, of: 0, reason: 'killed', code: null, signal: null },
       cause,
     );
-    cluster.wentDown(id, { origin: 'down at the moment of the fork' });
+    cluster.wentDown(id, { origin: 'down at the fork point' });
   }
   await Promise.all(of('paused').map((id) => cluster.node(id).start(cause)));
   for (const id of of('paused')) await cluster.pause(id, cause);
@@ -128,7 +128,7 @@ export function checkCommitted(cluster: ForkedCluster, { restoration }: ForkedSt
     if (hash === committed.hash) same.push(id);
     else if (commit >= committed.index)
       throw new Error(
-        `${id} came up with other entries up to ${committed.index} than were committed in the first run (chain hash ${hash} instead of ${committed.hash}).`,
+        `${id} started with a log that differs from the entries committed in the original run, at or before entry ${committed.index}.`,
       );
   }
   cluster.recordOperator({ kind: 'fork-checked', ...committed, same }, ORIGIN);

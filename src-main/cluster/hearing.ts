@@ -10,7 +10,7 @@ import type { NodeId } from '../consensus/replica.ts';
  */
 export const HEARD_MS_MAX = 5_000;
 
-export const HANGS = `no answer for ${HEARD_MS_MAX / 1_000} s, so it hangs; kill it, or see what keeps it`;
+export const HANGS = `it has not responded for ${HEARD_MS_MAX / 1_000} s; kill it, or find out what is blocking it`;
 
 export interface Told {
   /**

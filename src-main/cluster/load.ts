@@ -133,7 +133,7 @@ export class Load {
   #again(error: string | undefined): void {
     if (performance.now() - this.#startedMs > STEADY_MS) this.#failures = 0;
     if (++this.#failures > FAILURES_MAX) {
-      this.#givenUp = `The load process ended ${this.#failures} times in a row${error === undefined ? '' : ` (${error})`}, so there are no clients any more. Stop this run and start a new one.`;
+      this.#givenUp = `The load process exited ${this.#failures} times in a row${error === undefined ? '' : ` (${error})`}, so this run no longer has clients. Stop it and start a new one.`;
       return;
     }
     setTimeout(() => {
@@ -149,7 +149,7 @@ export class Load {
     const child = this.#child;
     if (!child?.running) {
       return Promise.reject(
-        new NoLoad(this.#givenUp ?? 'The load process is being started again; try once more in a moment.'),
+        new NoLoad(this.#givenUp ?? 'The load process is restarting. Try again in a moment.'),
       );
     }
     const id = ++this.#callCount;
@@ -158,7 +158,7 @@ export class Load {
       void child.exited.then(() => {
         if (this.#calls.delete(id))
           reject(
-            new Error('The load process ended before the operation was answered; its outcome is unknown.'),
+            new Error('The load process exited before the operation completed, so its outcome is unknown.'),
           );
       });
       child.send({ kind: 'call', id, call, cause, ...(node === undefined ? {} : { node }) });
@@ -173,8 +173,7 @@ export class Load {
     return new Promise((resolve, reject) => {
       this.#measurings.set(id, resolve);
       void child.exited.then(() => {
-        if (this.#measurings.delete(id))
-          reject(new Error('The load process ended while it was being measured.'));
+        if (this.#measurings.delete(id)) reject(new Error('The load process exited during the measurement.'));
       });
       child.send({ kind: 'measure', id, ms });
     });

@@ -42,9 +42,9 @@ export async function migrateTrace(file: string, name: string, reaper: Reaper): 
   if (answer !== undefined) throw new Error(answer.error.replaceAll(file, name));
   const how =
     watch.exceeded === undefined
-      ? `ended (${exit.signal ?? `code ${exit.code}`})`
-      : `${watch.exceeded} and was ended`;
+      ? `ended unexpectedly (${exit.signal ?? `code ${exit.code}`})`
+      : `${watch.exceeded} and was stopped`;
   throw new Error(
-    `${name} is of an earlier version, and bringing it to this one ${how}. It is damaged, or made to do harm; copy it again from where it came.`,
+    `${name} was recorded by an earlier version, and its migration ${how}. The file may be damaged or malicious, so get a fresh copy from its source.`,
   );
 }

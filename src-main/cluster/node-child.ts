@@ -125,9 +125,8 @@ export class NodeChild implements Member {
 
   async start(cause?: EventId): Promise<void> {
     await this.#ended;
-    if (this.#retired) throw new Error(`${this.id} is not started any more: its run is being stopped.`);
-    if (this.#removed)
-      throw new Error(`${this.id} is not started any more: it was removed from the cluster.`);
+    if (this.#retired) throw new Error(`${this.id} cannot be started: the run is being stopped.`);
+    if (this.#removed) throw new Error(`${this.id} cannot be started: it was removed from the cluster.`);
     if (!this.alive) this.#started = this.#startIncarnation(cause);
     return this.#started;
   }
@@ -244,7 +243,7 @@ export class NodeChild implements Member {
   }
 
   comeBackEmpty(storageId: StorageId): void {
-    if (this.alive) throw new Error(`${this.id} is up: its disk cannot be replaced under it.`);
+    if (this.alive) throw new Error(`The disk of ${this.id} cannot be replaced while the node is up.`);
     rmSync(this.#start.folder, { recursive: true, force: true });
     if (this.#start.witness !== undefined) rmSync(this.#start.witness, { force: true });
     this.#start = { ...this.#start, storageId, configuration: EMPTY_CONFIGURATION };

@@ -60,7 +60,7 @@ export class ClusterPorts {
       claim.close();
     }
     throw new Error(
-      `There are no ${FREE_MIN} free ports side by side on 127.0.0.1 between ${LOWEST} and ${HIGHEST}. Close other programs that listen there.`,
+      `Could not find a block of ${FREE_MIN} free ports on 127.0.0.1 between ${LOWEST} and ${HIGHEST}. Close other programs that listen on those ports.`,
     );
   }
 

@@ -65,9 +65,9 @@ export class ProcessWatch {
     const usage = usageOf(this.#child.pid);
     const tookMs = performance.now() - this.#sinceMs;
     if (usage !== undefined && usage.rssBytes > limits.rssBytesMax)
-      this.#exceed(`took more than ${Math.round(limits.rssBytesMax / 2 ** 20)} MiB of memory`);
+      this.#exceed(`used more than ${Math.round(limits.rssBytesMax / 2 ** 20)} MiB of memory`);
     else if (usage !== undefined && usage.cpuMs - this.#cpuMsBefore > limits.cpuMsMax)
-      this.#exceed(`took more than ${limits.cpuMsMax / 1000} s of the processor`);
+      this.#exceed(`used more than ${limits.cpuMsMax / 1000} s of CPU time`);
     else if (tookMs > limits.wallMsMax) this.#exceed(`took longer than ${limits.wallMsMax / 1000} s`);
   };
 
