@@ -1,4 +1,7 @@
-/** A reader process for one trace: it can be killed at any moment, because a trace from somebody else is hostile input. */
+/**
+ * Runs a reader process for one trace. The process can be killed at any time, because an external trace is
+ * untrusted input.
+ */
 import { statSync } from 'node:fs';
 import { TraceRefused } from '../trace/reader/trace-refused.ts';
 import type { QueryAnswer, QueryName, QueryParams } from '../trace/model/queries.ts';
@@ -10,20 +13,26 @@ import { ProcessWatch, type ProcessLimits } from './process-watch.ts';
 import type { Reaper } from './reaper.ts';
 
 export interface ReadingOptions {
-  /** It was recorded elsewhere: nothing in it is believed, and its reader gets little memory and little time. */
+  /**
+   * True if the trace is external. It is then not trusted, and its reader has strict memory and time limits.
+   */
   foreign?: boolean;
-  /** What its messages call the file; its path unless said otherwise. */
+  /** The name of the file in error messages. Defaults to its path. */
   name?: string;
 }
 
 const QUERY_MS_MAX = 15_000;
 const MIB = 2 ** 20;
-/** What V8 keeps of a foreign trace. Beyond it there is SQLite's page cache, the code and the answer under way. */
+/**
+ * The V8 heap limit for an external trace. SQLite's page cache, the code and the current result use
+ * additional memory.
+ */
 const FOREIGN_HEAP_MIB_MAX = 96;
 const RSS_BYTES_MAX = 200 * MIB;
 /**
- * A reader works in bursts of some milliseconds, so its code has to be good enough at once: V8's best would come late and take a processor while it
- * is made. Its young heap has room for a burst from the start, and is tidied up between two.
+ * V8 flags for low latency. A reader works in bursts of a few milliseconds, so it uses the baseline compiler
+ * immediately. The optimizing compiler would finish too late and occupy a CPU. The young generation is large
+ * enough for one burst, and is collected between bursts.
  */
 const ANSWERS_SOON = [
   '--no-opt',
@@ -34,13 +43,14 @@ const ANSWERS_SOON = [
 ];
 const OPENING_MS_MAX = 1_000;
 const OPENING_MS_PER_MIB_MAX = 15;
-/** In larger traces less is looked at (`foreign.ts`). */
+/** Larger traces are only partly inspected when they are opened (see `foreign.ts`). */
 const LOOKED_THROUGH_MIB_MAX = 32;
 const ANSWERING: ProcessLimits = { rssBytesMax: RSS_BYTES_MAX, cpuMsMax: 3_000, wallMsMax: QUERY_MS_MAX };
 
 /**
- * For the start of its reader, the opening and `info`, where that is asked first, together: three times what a sound trace of this size takes, or more,
- * and whether it can be shown is known within two seconds of a processor that is free. A busy machine may take its time for that.
+ * Returns the combined limits for starting a reader, opening the trace and answering an initial `info` query.
+ * They allow at least three times what a valid trace of this size needs, and decide within two seconds of CPU
+ * time. The wall-clock limit allows for a busy machine.
  */
 export function openingLimits(bytes: number): ProcessLimits {
   const mib = Math.min(Math.floor(bytes / MIB), LOOKED_THROUGH_MIB_MAX);
@@ -51,7 +61,7 @@ export function openingLimits(bytes: number): ProcessLimits {
   };
 }
 
-/** Where a file cannot be looked at, its reader says why. */
+/** Returns the size of a file, or 0 if it is inaccessible. The reader reports that error. */
 function bytesOf(file: string): number {
   try {
     return statSync(file).size;
@@ -68,14 +78,14 @@ interface Waiting {
 
 export class ReaderProcess {
   readonly #child: Child<FromReader, ToReader>;
-  /** In the order in which they are answered. */
+  /** The pending queries, in the order in which they are answered. */
   readonly #waiting = new Map<number, Waiting>();
   readonly #file: string;
   readonly #name: string;
-  /** Only of a foreign trace. */
+  /** Enforces the resource limits. Set only for an external trace. */
   readonly #watch: ProcessWatch | undefined;
   readonly #opening: ProcessLimits;
-  /** The deadline of the question that is being answered. */
+  /** The timeout of the current query. */
   #deadline: NodeJS.Timeout | undefined;
   #count = 0;
 
@@ -123,9 +133,10 @@ export class ReaderProcess {
     this.#child.send({ kind: 'start', traceFile: file, foreign });
   }
 
-  /** Opens a trace. Rejects with {@link TraceRefused} when it cannot be shown. */
+  /** Opens a trace. Rejects with {@link TraceRefused} if it cannot be opened. */
   static async open(file: string, reaper: Reaper, options: ReadingOptions = {}): Promise<ReaderProcess> {
-    // It is brought to this version first, one from elsewhere in a copy that only the reader knows of. Large ones take their time.
+    // An older trace is migrated first, which is slow if it is large. An external one is migrated in a
+    // private copy.
     const migrating = isOfEarlierVersion(file) ? migrationLimits(file) : undefined;
     const reader = new ReaderProcess(file, reaper, options, migrating);
     try {
@@ -146,20 +157,20 @@ export class ReaderProcess {
     return this.#child.running;
   }
 
-  /** It was ended because it took more than it may. */
+  /** True if the reader was killed for exceeding its limits. */
   get tookTooMuch(): boolean {
     return this.#watch?.exceeded !== undefined;
   }
 
   /**
-   * Rejects when the reader fails, takes too much or does not answer in time; in the last two cases it is killed. The time while others are
-   * answered does not count.
+   * Runs a query. Rejects if the reader fails, exceeds its limits or times out, and kills it in the last two
+   * cases. Time spent on earlier queries does not count.
    */
   async query<Q extends QueryName>(query: Q, params: QueryParams<Q>): Promise<QueryAnswer<Q>> {
     return JSON.parse(await this.queryText(query, params)) as QueryAnswer<Q>;
   }
 
-  /** The same, with the answer as JSON text, for whoever hands it on. */
+  /** Like {@link query}, but returns the result as JSON text, for callers that only forward it. */
   queryText<Q extends QueryName>(query: Q, params: QueryParams<Q>): Promise<string> {
     if (!this.running) return Promise.reject(new Error(`The reader of ${this.#name} has ended.`));
     const id = ++this.#count;
@@ -183,12 +194,16 @@ export class ReaderProcess {
     this.#timeFirst();
     if (waiting === undefined) return undefined;
     const taken = { ...waiting };
-    // A map's outgrown tables keep what stood in them until V8 clears its old heap: megabytes of answers, which it would copy meanwhile.
+    // Clear the callbacks. A Map's discarded tables keep their entries until a major garbage collection,
+    // which would retain and copy megabytes of results.
     waiting.resolve = waiting.reject = () => undefined;
     return taken;
   }
 
-  /** One question is answered after the other, so what is spent, time included, is spent on the first of those that wait. */
+  /**
+   * Starts the timeout and limits for the first pending query. Queries run one at a time, so all usage
+   * belongs to that one.
+   */
   #timeFirst(): void {
     clearTimeout(this.#deadline);
     const [first] = this.#waiting;

@@ -1,7 +1,7 @@
 /**
- * Sees to it that no child outlives the lab. Children leave by themselves when their parent's IPC channel closes, but a
- * stopped (SIGSTOP) process runs nothing; so a detached shell holds the list of pids and kills them when the lab's end
- * of its pipe closes, however the lab died.
+ * Ensures that no child outlives the lab. Children normally exit when their IPC channel closes, but a paused
+ * (SIGSTOP) process cannot. A detached shell therefore keeps the list of pids, and kills them when the lab's
+ * end of its pipe closes for any reason.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 
@@ -19,11 +19,12 @@ for p in $pids; do kill -9 "$p" 2>/dev/null; done
 export class Reaper {
   readonly #shell: ChildProcess | undefined;
 
-  /** On Windows there is no SIGSTOP, so nothing can outlive its channel and no reaper is needed. */
+  /** Starts the shell. Windows needs no reaper, because it has no SIGSTOP. */
   constructor() {
     if (process.platform === 'win32') return;
     this.#shell = spawn('/bin/sh', ['-c', SCRIPT], { detached: true, stdio: ['pipe', 'ignore', 'ignore'] });
-    // A reaper that could not start or was killed leaves the children their own way out; the lab goes on.
+    // If the shell fails to start or is killed, the lab continues, and children still exit when their channel
+    // closes.
     this.#shell.on('error', () => undefined);
     this.#shell.stdin?.on('error', () => undefined);
     this.#shell.unref();
@@ -37,12 +38,12 @@ export class Reaper {
     this.#shell?.stdin?.write(`+ ${pid}\n`);
   }
 
-  /** The process has ended and its pid may be given to a stranger. */
+  /** Stops watching a process that has exited, because its pid may be reused. */
   forget(pid: number): void {
     this.#shell?.stdin?.write(`- ${pid}\n`);
   }
 
-  /** Lets go of the shell, which then kills whatever is still watched. */
+  /** Closes the pipe, which makes the shell kill all processes that are still watched. */
   close(): void {
     this.#shell?.stdin?.end();
   }

@@ -1,7 +1,7 @@
 /**
- * Keeps a recorder at work for as long as its run lasts: one that dies is started again and goes on where the trace ends. While
- * nobody watches it gives way to the cluster, because the spools keep what it cannot take yet; should that leave it nothing, another
- * one does not.
+ * Supervises the recorder for the duration of a run. If it dies, it is restarted and resumes at the end of
+ * the trace. For an unwatched run it has idle priority, because the spools buffer its backlog. If that
+ * starves it, it is replaced by one with normal priority.
  */
 import type {
   FromRecorder,
@@ -21,26 +21,32 @@ export interface RecordingConfig {
   traceFile: string;
   spoolFolder: string;
   header: RunHeader;
-  /** It gets only what the cluster leaves of the processors. Not for a run that somebody follows live: what is seen would lag. */
+  /**
+   * If true, the recorder uses only idle CPU time. Do not set this for a run that is watched live, because
+   * the view would lag.
+   */
   givesWay: boolean;
   limits?: TraceLimits;
-  /** Only windows around findings are kept. */
+  /** If set, only the time windows around findings are kept. */
   windows?: WindowsKept;
 }
 
 export interface RecordingEvents {
-  /** What becomes of its processes. */
+  /** Records the lifecycle events of recorder processes. */
   record(payload: EventPayload): void;
   snapshot(snapshot: RecordedSnapshot): void;
-  /** The trace is as large as it may be: the run is to end. Perhaps said more than once. */
+  /** Called when the trace reaches its size limit and the run must end. It may be called more than once. */
   limitReached(reason: string): void;
-  /** It cannot go on (disk full, damaged file): the sentence says why. */
+  /**
+   * Called with a user-facing message if recording cannot continue, for example because the disk is full or
+   * the file is damaged.
+   */
   failed(error: string): void;
 }
 
 const RESTART_MS = 100;
 const FAILURES_MAX = 5;
-/** One that lasted this long, or that somebody killed, did not end because of what it was started with. */
+/** A recorder that ran for this long, or was killed externally, does not count as a startup failure. */
 const STEADY_MS = 10_000;
 const CLOSING_SILENCE_MS_MAX = 120_000;
 
@@ -60,10 +66,13 @@ export class Recording {
   #closed: ((answer: { events: number; gaps: number }) => void) | undefined;
   #lastError: string | undefined;
   #bookmarks = 0;
-  /** Told to every recorder anew: the one before may have died before it had written them. */
+  /**
+   * All findings so far. They are resent to each new recorder, because the previous one may have died before
+   * writing them.
+   */
   readonly #findings: NewFinding[] = [];
   #checkedNs: Nanoseconds | undefined;
-  /** Changes that the recorder has not answered yet. */
+  /** The bookmark changes that the recorder has not acknowledged yet. */
   readonly #marking = new Map<number, { resolve(): void; reject(error: Error): void }>();
 
   constructor(config: RecordingConfig, reaper: Reaper, events: RecordingEvents) {
@@ -77,7 +86,7 @@ export class Recording {
     return this.#child?.pid;
   }
 
-  /** Resolves when the trace file exists and events are being taken. */
+  /** Starts a recorder. Resolves when the trace file exists and events are being recorded. */
   async start(): Promise<void> {
     this.#lastError = undefined;
     const incarnation = ++this.#incarnation;
@@ -133,7 +142,8 @@ export class Recording {
       if (lasted > STEADY_MS || (lasted >= 0 && exit.signal !== null && killSignals.has(exit.signal)))
         this.#failures = 0;
       if (this.#closing || child !== this.#child) return;
-      // One that resigned is followed by one that is not like it, and has not failed.
+      // A recorder that resigned because of its low priority has not failed. Replace it with one at normal
+      // priority.
       if (givesWay && !this.#givesWay) this.start().catch(() => undefined);
       else this.#again();
     });
@@ -154,17 +164,17 @@ export class Recording {
     }
     setTimeout(() => {
       if (this.#closing) return;
-      this.start().catch(() => undefined); // its exit comes back here
+      this.start().catch(() => undefined); // The exit handler retries a failed start.
     }, RESTART_MS * this.#failures);
   }
 
-  /** Asks for live snapshots at most `hz` times a second; 0 ends them. */
+  /** Requests live snapshots at most `hz` times per second. 0 stops them. */
   watch(hz: number): void {
     this.#hz = hz;
     this.#child?.send({ kind: 'watch', hz });
   }
 
-  /** Has the recorder change the trace's bookmarks. Rejects with a sentence when it does not. */
+  /** Asks the recorder to change the trace's bookmarks. Rejects with a user-facing message if that fails. */
   bookmark(change: BookmarkChange): Promise<void> {
     const child = this.#child;
     if (!child?.running || this.#closing)
@@ -176,20 +186,25 @@ export class Recording {
     });
   }
 
-  /** Has the trace hold what checks found. */
+  /** Adds findings to the trace. */
   note(findings: readonly NewFinding[]): void {
     this.#findings.push(...findings);
     this.#child?.send({ kind: 'findings', findings });
   }
 
-  /** Where only windows are kept, nothing that happened later is forgotten. */
+  /**
+   * Reports how far the checks have got. If only windows are kept, the recorder discards nothing after that
+   * time.
+   */
   checked(untilNs: Nanoseconds): void {
     if (this.#config.windows === undefined) return;
     this.#checkedNs = untilNs;
     this.#child?.send({ kind: 'checked', untilNs });
   }
 
-  /** Closes the trace as complete. Every source must have ended. Rejects when the recorder cannot. */
+  /**
+   * Closes the trace as complete. Every source must have ended. Rejects if the recorder fails to close it.
+   */
   async close(reason: string): Promise<{ events: number; gaps: number }> {
     this.#closing = true;
     for (let attempt = 1; ; attempt++) {
@@ -211,7 +226,7 @@ export class Recording {
     }
   }
 
-  /** Its answer, or its exit; it is ended when it says nothing for long. */
+  /** Waits for the recorder to reply or exit, and kills it if it is silent for too long. */
   async #closes<T>(child: Child<FromRecorder, ToRecorder>, answer: Promise<T>): Promise<T | ChildExit> {
     let timer: NodeJS.Timeout | undefined;
     this.#stillClosing = () => {
@@ -226,7 +241,7 @@ export class Recording {
     }
   }
 
-  /** Ends the recorder without closing the trace. */
+  /** Kills the recorder without closing the trace. */
   async abandon(): Promise<void> {
     this.#closing = true;
     this.#child?.signal('SIGKILL');

@@ -1,4 +1,4 @@
-/** Has a process of its own write the disks that a run's nodes had at a moment, as far as the trace of the run says. */
+/** Runs a separate process that recreates the nodes' disks at a given time from a run's trace. */
 import type {
   FromRestorer,
   Inherited,
@@ -9,17 +9,20 @@ import { Child } from './child.ts';
 import type { Reaper } from './reaper.ts';
 import { Refused } from './refused.ts';
 
-/** A run that begins where another one was at a moment. Its nodes' disks are written. */
+/** The starting state of a forked run, whose disks have already been written. */
 export interface ForkedStart {
   readonly from: { readonly runId: string; readonly title: string; readonly atNs: number };
   readonly restoration: Restoration;
-  /** What stands in the logs, for the new trace. */
+  /** The inherited log entries, for the new trace. */
   readonly inherited: readonly Inherited[];
 }
 
 const RESTORE_MS_MAX = 120_000;
 
-/** Rejects with a sentence that names the node when one cannot be restored. */
+/**
+ * Restores the disks. If a node cannot be restored, it rejects with a user-facing message that names the
+ * node.
+ */
 export async function restoreDisks(
   request: Omit<RestoreRequest, 'kind'>,
   reaper: Reaper,

@@ -1,6 +1,6 @@
 /**
- * A run from its start to its end: its node processes, its load process, its recorder and who checks it, and what they tell meanwhile.
- * The lab supervises them and carries no cluster traffic.
+ * Manages the lifecycle of a run: its nodes, load process, recorder and checker, and the events that they
+ * report. The lab only supervises them and carries no cluster traffic.
  */
 import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, rmSync } from 'node:fs';
@@ -30,26 +30,29 @@ import { quorumsIn } from '../trace/model/quorums.ts';
 
 export interface ClusterEvents {
   snapshot?(snapshot: LiveSnapshot): void;
-  /** A node went up or down, was paused or resumed. */
+  /** Called when a node goes up or down, or is paused or resumed. */
   changed?(): void;
-  /** Checks have found something that they had not found before. */
+  /** Called with new findings. */
   found?(findings: readonly NewFinding[]): void;
   /**
-   * The cluster is frozen because of this finding, as `stopsAtFinding` asks; every clock stands still and every message
-   * is held once the promise resolves; with a reason where it could not be frozen.
+   * Called when the cluster is being frozen at a finding because of `stopsAtFinding`. `frozen` resolves once
+   * all clocks are frozen and all messages are held, or with the reason for a failure.
    */
   stoppedAt?(finding: NewFinding, frozen: Promise<string | undefined>): void;
-  /** The trace has reached a limit, and nothing may happen unrecorded: the cluster is to be stopped. Perhaps said more than once. */
+  /**
+   * Called when the trace reaches a limit. The cluster must then be stopped, so that nothing goes unrecorded.
+   * It may be called more than once.
+   */
   limitReached?(reason: string): void;
-  /** The recording cannot go on; the cluster does. */
+  /** Called if recording cannot continue. The cluster keeps running. */
   recordingFailed?(error: string): void;
 }
 
-/** What there is to say of a run that is over. */
+/** The summary of a finished run. */
 export interface ClusterEnd {
   events: number;
   gaps: number;
-  /** undefined where nobody checked it, or could not see it through. */
+  /** Undefined if the run was not checked or the checks could not finish. */
   verdict?: RunVerdict | undefined;
 }
 
@@ -86,7 +89,7 @@ export class Run {
       events.recordingFailed?.(error),
     );
     const record = this.spool.record.bind(this.spool);
-    // Only now, because a folder that cannot be written ends the constructor before this.
+    // Create the reaper last, so that it is not leaked if the folder cannot be written.
     this.#reaper = new Reaper();
     this.recording = untraced ? undefined : this.#newRecording(spoolFolder);
     if (config.checked === true && !untraced) {
@@ -148,7 +151,10 @@ export class Run {
     });
   }
 
-  /** Resolves when every process is ready; where one cannot start, nothing is left of the run and the promise rejects with its reason. */
+  /**
+   * Starts a run and resolves when every process is ready. If one fails to start, it removes everything that
+   * it created and rejects with the reason.
+   */
   static async start(config: ClusterConfig, events: ClusterEvents): Promise<Run> {
     const ids = config.header.nodes;
     if (ids.length < NODES_MIN || ids.length > NODES_MAX) {
@@ -167,7 +173,8 @@ export class Run {
       run.spool.record({ kind: 'run-started', nodes: ids });
       if (config.fork === undefined) await run.#startNew();
       else await run.#startForked(config.fork);
-      // The checker reads from the beginning, so it starts after the nodes, which have enough to do.
+      // Start the checker last, so that it does not slow down the nodes' startup. It reads from the beginning
+      // anyway.
       run.checking?.start();
       return run;
     } catch (error) {
@@ -199,17 +206,17 @@ export class Run {
     this.#sameCommitted = checkCommitted(forked, fork);
   }
 
-  /** The nodes of a forked run whose logs hold all that was committed in the first one. */
+  /** The nodes of a forked run whose logs contain all entries committed in the original run. */
   get sameCommitted(): readonly NodeId[] {
     return this.#sameCommitted;
   }
 
-  /** Nothing may be done to it any more. */
+  /** True once the run is stopping and accepts no more commands. */
   get isEnding(): boolean {
     return this.#ending !== undefined;
   }
 
-  /** Ends every process in order, and closes the trace last. */
+  /** Shuts down every process gracefully, and closes the trace last. */
   stop(reason: string): Promise<ClusterEnd> {
     this.#ending ??= this.#stop(reason);
     return this.#ending;
@@ -221,7 +228,7 @@ export class Run {
     await Promise.all(this.nodes.every.map((node) => node.retire(STOP_GRACE_MS)));
     this.spool.record({ kind: 'run-stopped', reason });
     try {
-      // First, so that what is found at the end stands in the trace when it is closed.
+      // Finish the checks first, so that the last findings are in the trace before it is closed.
       const verdict = await this.checking?.finish();
       if (verdict !== undefined && this.config.windows !== undefined)
         this.spool.record({ kind: 'verdict', keys: verdict.keys, rules: verdict.rules });
@@ -259,7 +266,10 @@ export class Run {
   }
 }
 
-/** Returns a function that removes those of `places` that do not exist yet: what a failed start made, and nothing else. */
+/**
+ * Returns a function that removes the paths in `places` that do not exist yet, so that a failed start removes
+ * only what it created.
+ */
 function remover(places: readonly string[]): () => void {
   const made = places.filter((place) => !existsSync(place));
   return () => {

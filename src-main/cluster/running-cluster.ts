@@ -1,4 +1,7 @@
-/** The operations on a cluster, whoever made it. Simulated clusters have those of `StagedCluster`, clusters of processes have all. */
+/**
+ * The interfaces for controlling a cluster. Simulated clusters implement `StagedCluster`, and real clusters
+ * implement all operations.
+ */
 import type { OptionChanges, ProtocolId } from '../consensus/protocols.ts';
 import type { NodeId, OperatorInput } from '../consensus/replica.ts';
 import type { CallResult, ClientCall, Measured, ReleaseHow, WhichHeld } from '../node/node-messages.ts';
@@ -13,72 +16,78 @@ import type { NamedProcesses } from './memory-log.ts';
 import type { ClusterEnd } from './run.ts';
 
 /**
- * Everything throws, or rejects with, `Refused` and a sentence where it cannot be done now; `cause` is the operator event that asked. A fault
- * acts once the promise resolves.
+ * The operations that both real and simulated clusters support. Each throws or rejects with `Refused` if it
+ * is not possible now. `cause` is the operator event that requested it. A fault is in effect once its promise
+ * resolves.
  */
 export interface StagedCluster {
   readonly protocol: ProtocolId;
-  /** Members that take part, or may; not those that were removed. */
+  /** All nodes that have not been removed. */
   readonly nodes: readonly StagedNode[];
   node(id: NodeId): StagedNode;
-  /** There was a node of this name, and it was removed. */
+  /** True if a node with this name existed and was removed. */
   wasRemoved(id: NodeId): boolean;
-  /** Since the start of the run. */
+  /** The time since the start of the run. */
   readonly nowNs: Nanoseconds;
   recordOperator(command: RecordedCommand, origin: string, refused?: string): EventId;
-  /** Whether the cluster is frozen as soon as something is found; absent where it cannot be. */
+  /** If true, the cluster is frozen at the next finding. Absent if the cluster does not support this. */
   stopsAtFinding?: boolean;
   inject(fault: Fault, cause?: EventId, forMs?: number): Promise<FaultId>;
   endFault(id: FaultId, cause?: EventId): Promise<void>;
   readonly faults: readonly ActingFault[];
   release(node: NodeId, which: WhichHeld, how: ReleaseHow, cause: EventId): Promise<number>;
-  /** Freezes every clock and holds every message, or lets all go on. */
+  /** Turns step mode on or off. In step mode, all clocks are frozen and all messages are held. */
   setStepping(on: boolean, cause?: EventId): Promise<void>;
-  /** Delivers the message that has waited longest. */
+  /** Delivers the oldest held message and returns its receiver. */
   step(cause: EventId): Promise<NodeId>;
-  /** The copy on which a stale disk comes back. */
+  /** Makes the disk copy that the `stale-disk` fault restores. */
   copyDisk(id: NodeId, cause?: EventId): Promise<void>;
   resume(id: NodeId, cause?: EventId): Promise<void>;
   restart(id: NodeId, cause?: EventId): Promise<void>;
   operate(id: NodeId, command: OperatorInput, cause: EventId): void;
-  /** Starts a node that is new or was removed, on an empty disk; it takes part once the configuration names it. */
+  /**
+   * Starts a new or previously removed node with an empty disk. It takes part once the configuration lists
+   * it.
+   */
   addNode(id: NodeId, cause?: EventId): Promise<unknown>;
   retireNode(id: NodeId, cause?: EventId): Promise<void>;
   replaceDisk(id: NodeId, cause?: EventId): Promise<void>;
-  /** A node that refuses to start does not fail the rest, and is named. */
+  /** Ends all faults. A node that fails to start is reported and does not affect the others. */
   heal(cause?: EventId): Promise<Healed>;
-  /** Every node goes by other options from now on; which of them refused, the recording says. */
+  /** Changes the options of all nodes. Any rejections appear in the trace. */
   setOptions(changes: OptionChanges, cause: EventId): void;
   setWorkload(workload: Workload): void;
   call(call: ClientCall, cause: EventId, node?: NodeId): Promise<CallResult>;
 }
 
-/** A cluster of processes. What is done goes into the trace as the source `lab`. */
+/** A cluster of real processes. Actions are recorded in the trace with the source `lab`. */
 export interface RunningCluster extends StagedCluster {
   readonly nodes: readonly Member[];
   node(id: NodeId): Member;
   readonly runId: string;
   readonly workload: Workload;
-  /** By their names, the one that supervises them included. */
+  /** The cluster's processes by name, including the lab itself. */
   readonly processes: NamedProcesses;
-  /** Undefined where the run is not recorded. */
+  /** Undefined if the run is not recorded. */
   readonly recorderPid: number | undefined;
-  /** The members of a forked run that came up with the very entries that were committed in the first one, up to the last of them. */
+  /** The members of a forked run that started with exactly the entries committed in the original run. */
   readonly sameCommitted: readonly NodeId[];
-  /** Whether the cluster goes one message at a time. */
+  /** True if the cluster is in step mode, where it advances one message at a time. */
   readonly stepping: boolean;
   stopsAtFinding: boolean;
-  /** Asks the recorder for live snapshots at most `hz` times a second; 0 ends them. */
+  /** Requests live snapshots from the recorder at most `hz` times per second. 0 stops them. */
   watch(hz: number): void;
-  /** Marks a moment in the trace being recorded. Rejects with a sentence when it cannot be. */
+  /**
+   * Changes a bookmark in the trace that is being recorded. Rejects with a user-facing message if that fails.
+   */
   bookmark(change: BookmarkChange): Promise<void>;
-  /** Watches the workload for so long and says how its operations went. Rejects when the load process ends before. */
+  /** Measures the workload for `ms` milliseconds. Rejects if the load process exits first. */
   measure(ms: number): Promise<Measured>;
   /**
-   * Where the cluster is to be frozen at a finding, what was done last may still show one: resolves once that is known. Whoever ends a run
-   * right behind its last step would else never see it frozen.
+   * If `stopsAtFinding` is on, waits until all events so far have been checked. Otherwise, a caller that ends
+   * the run right after its last step would miss a freeze caused by that step.
    */
   checked(): Promise<void>;
-  /** Stops everything and closes the trace, if there is one. Calling it again returns the same promise. */
+  /** Stops all processes and closes the trace, if there is one. Calling it again returns the same promise. */
   stop(reason: string): Promise<ClusterEnd>;
 }

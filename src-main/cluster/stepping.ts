@@ -1,4 +1,7 @@
-/** Going through a run one message at a time: every clock stands still and every message waits until it is its turn. */
+/**
+ * Step mode, in which a run advances one message at a time. All clocks are frozen, and each message is held
+ * until it is delivered.
+ */
 import type { NodeId } from '../consensus/replica.ts';
 import type { EventId, FaultId } from '../trace/model/events.ts';
 import { linksNotKept } from '../trace/model/faults/conflicts.ts';
@@ -14,22 +17,25 @@ export class Stepping {
   readonly #nodes: ClusterNodes;
   readonly #faults: FaultBook;
   readonly #clients: Pick<Load, 'standStill'> | undefined;
-  /** What it is made of. */
+  /** The faults that implement step mode. */
   #ids: FaultId[] = [];
 
-  /** @param clients those whose clock stands still as well */
+  /** @param clients If given, the clients' clock is frozen too. */
   constructor(nodes: ClusterNodes, faults: FaultBook, clients?: Pick<Load, 'standStill'>) {
     this.#nodes = nodes;
     this.#faults = faults;
     this.#clients = clients;
   }
 
-  /** It lasts until it is ended, or all that it is made of. */
+  /** True while at least one of the step mode's faults is active. */
   get on(): boolean {
     return this.#faults.acting.some(({ id }) => this.#ids.includes(id));
   }
 
-  /** Freezes every clock and holds every message that nothing else stops; nodes that are down or join later included. */
+  /**
+   * Freezes all clocks and holds all messages that no other fault blocks. This includes nodes that are down
+   * or join later.
+   */
   async begin(cause?: EventId): Promise<void> {
     if (this.on) throw new Refused('The cluster goes step by step already.');
     const nodes = this.#nodes.present.map(({ id }) => id);
@@ -37,26 +43,26 @@ export class Stepping {
     this.tellClients();
   }
 
-  /** Their clock goes with those of the nodes, also where somebody has mended these one by one. */
+  /** Keeps the clients' clock in sync with step mode, which also ends if its faults are healed one by one. */
   tellClients(): void {
     this.#clients?.standStill(this.on);
   }
 
-  /** As {@link begin}, whatever acts: a clock that runs otherwise than it should is mended first, or it could not be stopped. */
+  /** Like {@link begin}, but first ends any clock faults that would conflict with freezing the clocks. */
   async freeze(cause?: EventId): Promise<void> {
     for (const { id, fault } of this.#faults.acting)
       if (fault.type === 'clock-drift' || fault.type === 'clock-strobe') await this.#faults.end(id, cause);
     await this.begin(cause);
   }
 
-  /** What is held passes, and the clocks go on. */
+  /** Delivers the held messages and resumes the clocks. */
   async end(cause?: EventId): Promise<void> {
     if (!this.on) throw new Refused('The cluster does not go step by step.');
     await this.#faults.endThose(this.#ids, cause);
     this.#ids = [];
   }
 
-  /** A node has joined; it is not up yet. */
+  /** Extends step mode to a node that has joined but not started yet. */
   async include(id: NodeId, cause?: EventId): Promise<void> {
     if (!this.on) return;
     const others = this.#nodes.present.map((node) => node.id).filter((other) => other !== id);
@@ -65,8 +71,8 @@ export class Stepping {
   }
 
   /**
-   * Delivers the message that has waited longest in the whole cluster. Throws {@link Refused} when none is held.
-   * @returns the node that takes it in
+   * Delivers the oldest held message in the cluster and returns its receiver. Throws {@link Refused} if no
+   * message is held.
    */
   async step(cause: EventId): Promise<NodeId> {
     const waiting = await Promise.all(

@@ -1,4 +1,4 @@
-/** Has a writer process change a saved trace: its bookmarks, or what checks found in it. */
+/** Runs a writer process that changes the bookmarks or findings of a saved trace. */
 import type { BookmarkChange, NewFinding } from '../trace/model/rows.ts';
 import type { FromWriter, ToWriter } from '../trace/trace-messages.ts';
 import { Child } from './child.ts';
@@ -6,7 +6,10 @@ import type { Reaper } from './reaper.ts';
 
 const WRITE_MS_MAX = 10_000;
 
-/** Resolves once the change is on disk. Rejects with a sentence when it is not; the process is killed if it takes too long. */
+/**
+ * Writes a bookmark change and resolves once it is on disk. Rejects with a user-facing message if that fails.
+ * The process is killed if it takes too long.
+ */
 export function writeBookmark(
   traceFile: string,
   runId: string,
@@ -16,7 +19,7 @@ export function writeBookmark(
   return write({ kind: 'bookmark', traceFile, runId, change }, 'The bookmark was', reaper);
 }
 
-/** The same of findings; what stands in the trace already is not written again. */
+/** Writes findings to a saved trace, skipping those that it already has. */
 export async function writeFindings(
   traceFile: string,
   runId: string,

@@ -1,4 +1,7 @@
-/** Nodes join a cluster that runs, and leave it for good. Whether they take part is for its configuration to say. */
+/**
+ * Adds nodes to a running cluster and removes them. This manages only the processes, and the configuration
+ * decides which nodes are members.
+ */
 import type { NodeId } from '../consensus/replica.ts';
 import type { EventId } from '../trace/model/events.ts';
 import { NODES_MAX } from './cluster-config.ts';
@@ -22,7 +25,10 @@ export class Turnover {
     this.#stepping = stepping;
   }
 
-  /** Starts a node that is new or was removed, on an empty disk. Rejects with the reason when it cannot run: then it has left again. */
+  /**
+   * Starts a new or previously removed node with an empty disk. If it cannot start, it is removed again and
+   * the promise rejects.
+   */
   async join(id: NodeId, cause?: EventId): Promise<Member> {
     if (!/^n[1-9]$/.test(id)) throw new Refused(`A node is called n1 to n${NODES_MAX}, not ${id}.`);
     const node = this.#nodes.join(id);
@@ -38,7 +44,7 @@ export class Turnover {
     return node;
   }
 
-  /** Stops a node in order; nothing acts on it any more, and nobody speaks to it again. */
+  /** Stops a node gracefully, ends its faults and removes its address. */
   async leave(node: Member, cause?: EventId): Promise<void> {
     await node.remove(STOP_GRACE_MS, cause);
     await this.#faults.forget(node.id, cause);

@@ -1,4 +1,4 @@
-/** Processes that read a trace from elsewhere through and say whether it is sound, while its reader answers questions. */
+/** Verifies the integrity of an external trace in background processes, while its reader answers queries. */
 import { statSync } from 'node:fs';
 import { constants, setPriority } from 'node:os';
 import type { FromReader, ToReader, VerifiedPart } from '../trace/trace-messages.ts';
@@ -8,7 +8,7 @@ import { usageOf } from './process-usage.ts';
 import type { Reaper } from './reaper.ts';
 
 export interface VerificationProgress {
-  /** 0 to 1. */
+  /** The fraction that is done, from 0 to 1. */
   share: number;
   bytes: number;
   ofBytes: number;
@@ -16,16 +16,25 @@ export interface VerificationProgress {
 
 const TELL_MS = 100;
 const HEAP_MIB_MAX = 64;
-/** A sound file is read at hundreds of megabytes a second; one that takes a hundred times as long is made to. */
+/**
+ * A valid file is read at hundreds of megabytes per second. One that takes a hundred times as long is assumed
+ * to be malicious.
+ */
 const MS_PER_MIB_MAX = 200;
 const MS_MAX_AT_LEAST = 10_000;
 const PROBLEMS_MAX = 8;
-/** By the time that they take. */
+/** The weight of each part in the progress, based on how long it takes. */
 const WEIGHTS: Readonly<Record<VerifiedPart, number>> = { pages: 0.4, forms: 0.6 };
 
-/** Pages and forms are verified by a process each, because the system has another processor more often than not. */
+/**
+ * Verifies a trace's pages and row formats in two parallel processes, because a second CPU is usually
+ * available.
+ */
 export class Verification {
-  /** What is wrong, a part of a sentence each, the gravest first; empty when the file is sound; undefined when it was stopped. */
+  /**
+   * Resolves with the problems as phrases, most serious first. The list is empty for a valid file, and
+   * undefined if verification was stopped.
+   */
   readonly ended: Promise<readonly string[] | undefined>;
   readonly #parts: readonly PartVerification[];
   #stopped = false;
@@ -58,7 +67,7 @@ class PartVerification {
   readonly #child: Child<FromReader, ToReader>;
   readonly #part: VerifiedPart;
   readonly #ofBytes: number;
-  /** What it says itself of how far it is. */
+  /** The progress that the process has reported. */
   #done = 0;
   #over = false;
 
@@ -87,7 +96,9 @@ class PartVerification {
     });
   }
 
-  /** 0 to 1. Of pages, what the process has read by now tells it. */
+  /**
+   * Returns the progress from 0 to 1. For pages, it is estimated from the bytes that the process has read.
+   */
   share(): number {
     if (this.#over) return 1;
     const read = this.#ofBytes === 0 ? 0 : (usageOf(this.#child.pid)?.readBytes ?? 0) / this.#ofBytes;
@@ -104,11 +115,11 @@ function limitsFor(bytes: number): ProcessLimits {
   return { rssBytesMax: 200 * 2 ** 20, cpuMsMax: msMax, wallMsMax: 20 * msMax };
 }
 
-/** To whoever looks at the trace meanwhile. */
+/** Lowers a process's priority, so that it does not slow down the user who is viewing the trace. */
 function givesWay(pid: number): void {
   try {
     setPriority(pid, constants.priority.PRIORITY_BELOW_NORMAL);
   } catch {
-    // It has ended already, or the system forbids it.
+    // The process has already exited, or the system forbids the change.
   }
 }

@@ -1,6 +1,9 @@
 import type { WindowsKept } from '../trace/trace-messages.ts';
 
-/** `--keep windows`: what is seen of a finding, and how late it may be told. Of a busy cluster it is some hundred megabytes. */
+/**
+ * The retention settings for `--keep windows`: how much is kept around a finding, and how late a finding may
+ * be reported. For a busy cluster, this is a few hundred megabytes.
+ */
 export const WINDOWS_KEPT: WindowsKept = {
   beforeMs: 10_000,
   afterMs: 5_000,

@@ -1,18 +1,18 @@
-/** What somebody ordered, how long it may take until it is done, and what stood in its way last. */
+/** Tracks the deadline of an operator request and the last reason why it could not complete. */
 import type { EventId } from '../trace/model/events.ts';
 import { pause, type StageClock } from './stage.ts';
 
-/** Something was asked for and did not come about in time; the message says what is known of why. */
+/** Thrown if a request does not complete in time. The message gives the known reason. */
 export class NotDone extends Error {}
 
 export interface Order {
-  /** The operator event that this is done for. */
+  /** The operator event that caused this request. */
   readonly cause: EventId;
   readonly msMax: number;
   readonly signal?: AbortSignal;
 }
 
-/** Between two attempts. */
+/** The pause between two attempts. */
 const PAUSE_MS = 100;
 
 export class Bound {

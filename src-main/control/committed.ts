@@ -1,17 +1,18 @@
-/** Which configuration is committed, as far as a snapshot of the recording shows. */
+/** Finds the committed configuration in a live snapshot of the recording. */
 import { isJoint } from '../consensus/members.ts';
 import type { Configuration, MembershipChange, OperatorInput } from '../consensus/replica.ts';
 import type { Seen } from './live-state.ts';
 
 export type Transition = Extract<OperatorInput, { kind: 'change-membership' }>['transition'];
 
-/** The newest configuration that some node knows to be committed. */
+/** Returns the latest configuration that any node knows to be committed. */
 export function committedConfiguration(snapshot: Pick<Seen, 'state'> | undefined): Configuration | undefined {
   let newest: { index: number; configuration: Configuration } | undefined;
   for (const { configuration: known } of snapshot?.state.nodes ?? []) {
-    // A node that came up again says neither which entry brought it nor whether it is committed, unless it is not yet.
+    // A restarted node reports neither the index of its configuration nor that it is committed, so skip only
+    // those known to be uncommitted.
     if (known === null || known.committed === false) continue;
-    // That of a node that has not been told yet.
+    // This node has not learned the membership yet.
     if (known.configuration.voters.length === 0) continue;
     const index = known.index ?? -1;
     if (newest === undefined || index > newest.index) newest = { index, configuration: known.configuration };
@@ -19,7 +20,7 @@ export function committedConfiguration(snapshot: Pick<Seen, 'state'> | undefined
   return newest?.configuration;
 }
 
-/** Whether these changes have been made. */
+/** True if the configuration reflects all of the given changes. */
 export function isMade(
   configuration: Configuration,
   changes: readonly MembershipChange[],

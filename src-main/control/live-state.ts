@@ -1,38 +1,38 @@
-/** What the recording shows of a running cluster, as it comes in, and waiting for it to show something. */
+/** Tracks the recorded state of a running cluster, and lets callers wait for conditions on it. */
 import type { LogIndex, NodeId } from '../consensus/replica.ts';
 import type { EventId, TraceEvent } from '../trace/model/events.ts';
 import type { LiveSnapshot } from '../trace/model/live-snapshot.ts';
 import type { NodeState } from '../trace/model/state.ts';
 import { realClock, type StageClock } from './stage.ts';
 
-/** A node heard an operator's command, and what it said if it refused. */
+/** A node's receipt of an operator command, with the reason if it rejected the command. */
 export interface Heard {
   readonly node: NodeId;
   readonly refusal: string | undefined;
 }
 
-/** What of a snapshot a scenario looks at. */
+/** The part of a live snapshot that scenarios use. */
 export type Seen = Pick<LiveSnapshot, 'atNs' | 'state' | 'notable'> & Partial<Pick<LiveSnapshot, 'waits'>>;
 
-/** Answers to this many commands are kept. */
+/** The number of commands whose receipts are kept. */
 const COMMANDS_KEPT = 200;
-/** Notable events that are remembered, for who waits for one to happen. */
+/** The number of notable events that are kept for callers who wait for one. */
 const EVENTS_KEPT = 2_000;
 
-/** What whoever performs steps or commands looks at. */
+/** The view of a cluster that scenario steps and commands use. */
 export interface Watched {
   readonly clock: StageClock;
   readonly latest: Seen | undefined;
-  /** How many notable events have come. */
+  /** The number of notable events received so far. */
   readonly position: number;
-  /** Events that came at that position or later. */
+  /** Returns the events received at or after that position. */
   eventsSince(position: number): TraceEvent[];
-  /** The running leader of the highest term, as far as recorded. */
+  /** Returns the running leader with the highest term, according to the recording. */
   leader(): NodeId | undefined;
   node(id: NodeId): NodeState | undefined;
-  /** Every time that a node heard the command of this operator event, oldest first. */
+  /** Returns all receipts of the command with this operator event, oldest first. */
   heard(cause: EventId): readonly Heard[];
-  /** Resolves with the first answer of `look` that is not undefined; undefined after `msMax`. */
+  /** Resolves with the first defined result of `look`, or with undefined after `msMax`. */
   until<T>(
     look: (snapshot: Seen) => T | undefined,
     msMax: number,
@@ -40,14 +40,16 @@ export interface Watched {
   ): Promise<T | undefined>;
 }
 
-/** The newest snapshot of the recording, and a way to wait for one that shows something. */
+/**
+ * Holds the latest snapshot of the recording, and lets callers wait for a snapshot that meets a condition.
+ */
 export class LiveState<S extends Seen = Seen> implements Watched {
   readonly clock: StageClock;
   #snapshot: S | undefined;
   readonly #waiting = new Set<(snapshot: S) => boolean>();
-  /** By the lab's operator event. */
+  /** The command receipts, keyed by the lab's operator event. */
   readonly #heard = new Map<EventId, Map<EventId, Heard>>();
-  /** Notable events, each once, in the order in which they came; the first of them is number `#forgotten`. */
+  /** The retained notable events, in order of arrival. The first is at position `#forgotten`. */
   readonly #events = new Map<EventId, TraceEvent>();
   #forgotten = 0;
 
@@ -55,7 +57,7 @@ export class LiveState<S extends Seen = Seen> implements Watched {
     this.clock = clock;
   }
 
-  /** @returns whether somebody who waited has found what he waited for */
+  /** Stores a new snapshot. Returns true if it satisfies a waiting caller. */
   take(snapshot: S): boolean {
     this.#snapshot = snapshot;
     this.#noteEvents(snapshot);
@@ -128,7 +130,7 @@ export class LiveState<S extends Seen = Seen> implements Watched {
     }
   }
 
-  /** A node records the lab's command and, in the same step, its refusal. */
+  /** Collects command receipts. A node records the command and any rejection in the same step. */
   #noteHeard({ notable }: Seen): void {
     for (const { id, event } of notable) {
       if (event.kind !== 'operator' || event.cause === undefined || event.source === 'lab') continue;
@@ -155,7 +157,10 @@ function isRefusalIn(event: TraceEvent, command: TraceEvent): boolean {
   );
 }
 
-/** Up to where everything is committed, as the leader knows, or anybody where every node proposes; undefined while nobody leads who should. */
+/**
+ * Returns the leader's commit index, or the highest of any proposer in a leaderless protocol. Undefined if a
+ * leader is needed but there is none.
+ */
 export function committedTo({ state }: Pick<Seen, 'state'>): LogIndex | undefined {
   const leader = leaderOf({ state });
   const knowing = state.nodes.filter(({ id, role, status }) =>
@@ -164,7 +169,7 @@ export function committedTo({ state }: Pick<Seen, 'state'>): LogIndex | undefine
   return knowing.length === 0 ? undefined : Math.max(...knowing.map(({ commit }) => commit));
 }
 
-/** The running leader of the highest term. */
+/** Returns the running leader with the highest term. */
 export function leaderOf(snapshot: Pick<Seen, 'state'> | undefined): NodeId | undefined {
   const leaders =
     snapshot?.state.nodes.filter((node) => node.role === 'leader' && node.status === 'running') ?? [];

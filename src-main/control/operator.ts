@@ -1,6 +1,7 @@
 /**
- * Asks the replicas of a running cluster for what an operator may ask of them, and sees it through. Who leads, what is
- * committed and what was refused comes from the recording; what a leader loses with its office is asked of the next one.
+ * Sends operator commands to the replicas of a running cluster and waits for them to complete. It learns the
+ * leader, commits and rejections from the recording. If the leader changes before a command completes, it
+ * retries on the new leader.
  */
 import { isJoint, isMember, isVoter } from '../consensus/members.ts';
 import { Refused } from '../trace/model/refused.ts';
@@ -14,17 +15,17 @@ import { committedConfiguration, isMade, type Transition } from './committed.ts'
 import { committedTo, leaderOf, type Heard, type Watched, type Seen } from './live-state.ts';
 import type { StagedCluster } from '../cluster/running-cluster.ts';
 
-/** Several changes that are made as one. */
+/** A set of membership changes that are made together. */
 export interface MembershipWish {
   readonly add?: readonly { readonly node: NodeId; readonly as: 'learner' | 'voter' }[];
   readonly promote?: readonly NodeId[];
   readonly demote?: readonly NodeId[];
   readonly remove?: readonly NodeId[];
-  /** Absent: `auto`. */
+  /** Defaults to `auto`. */
   readonly transition?: Transition;
 }
 
-/** Until a node has recorded that it heard a command. */
+/** How long to wait for a node to record that it received a command. */
 const HEARD_MS_MAX = 5_000;
 const UNHEARD = 'nothing in the recording shows that it heard the command';
 
@@ -38,8 +39,8 @@ export class Operator {
   }
 
   /**
-   * Starts the nodes that are new, waits until those to be promoted have caught up (dissertation §4.2.1), makes the change and waits
-   * until it is committed; then stops the nodes that were removed. Rejects with {@link Refused} or {@link NotDone}.
+   * Starts any new nodes, waits for the nodes being promoted to catch up (dissertation §4.2.1), commits the
+   * change, and then stops the removed nodes. Rejects with {@link Refused} or {@link NotDone}.
    */
   async changeMembership(wish: MembershipWish, order: Order): Promise<void> {
     this.#demandKnown('change-membership');
@@ -56,14 +57,17 @@ export class Operator {
       for (const node of promote) await this.#caughtUp(node, bound);
       await this.change(this.#changesOf(wish), transition, order);
     } catch (error) {
-      // A node that no configuration names would stand about for nothing.
+      // Stop the new nodes, because no configuration includes them.
       if (error instanceof Refused) await this.#retire(joined, order.cause);
       throw error;
     }
     if (transition !== 'joint-explicit') await this.#retire(remove, order.cause);
   }
 
-  /** Asks the leader once. Whatever it says is on record, and nobody waits for what comes of it; starts and stops no process. */
+  /**
+   * Sends a change to the leader once, without waiting for it to commit. The leader's response is recorded.
+   * No process is started or stopped.
+   */
   async askForChange(wish: MembershipWish, order: Order): Promise<void> {
     const bound = this.#bound(order);
     const { transition = 'auto' } = wish;
@@ -71,7 +75,7 @@ export class Operator {
     await this.#refusalOf(await this.#leader(bound), command, bound);
   }
 
-  /** Changes the configuration and waits until that is committed; starts and stops no process. */
+  /** Changes the configuration and waits for it to commit. No process is started or stopped. */
   async change(
     changes: readonly MembershipChange[],
     transition: Transition,
@@ -93,7 +97,8 @@ export class Operator {
       const { configuration } = inForce;
       const changed = changeConfiguration(configuration, changes, transition);
       if (isRefused(changed)) {
-        // After a restart it does not say that the change has been committed: soon somebody does.
+        // After a restart, the leader may not report the change as committed yet, so wait for a node to do
+        // so.
         const isThere = asked && isMade(configuration, changes, transition);
         const settling =
           isThere || inForce.committed === false || (isJoint(configuration) && configuration.autoLeave);
@@ -112,7 +117,7 @@ export class Operator {
     }
   }
 
-  /** Leaves a joint configuration that waits for it, and waits until that is committed. */
+  /** Leaves an explicit joint configuration and waits for that to commit. */
   async leaveJoint(order: Order): Promise<void> {
     this.#demandKnown('leave-joint');
     const bound = this.#bound(order);
@@ -139,9 +144,9 @@ export class Operator {
   }
 
   /**
-   * Takes a node out, gives it an empty disk with an id of its own and brings it back as a learner: a voter that forgot its votes
-   * and entries must not come back as one. Where who takes part is settled, it keeps its place and is known by the other disk: then it only
-   * learns, too.
+   * Removes a node, gives it an empty disk with a new id and adds it back as a learner, because a node that
+   * lost its votes and entries must not return as a voter. If membership is fixed, the node stays in the
+   * configuration but only learns, because its disk no longer matches.
    */
   async replace(node: NodeId, order: Order): Promise<void> {
     const known = committedConfiguration(this.#live.latest);
@@ -154,7 +159,7 @@ export class Operator {
     await this.change([this.#addition(node, 'learner')], 'auto', order);
   }
 
-  /** Resolves once `to` leads. */
+  /** Transfers leadership and resolves once `to` is the leader. */
   async transfer(to: NodeId, order: Order): Promise<void> {
     this.#demandKnown('transfer-leadership');
     const bound = this.#bound(order);
@@ -172,13 +177,16 @@ export class Operator {
       if (!(await this.#ask(leader, { kind: 'transfer-leadership', to }, bound))) continue;
       await this.#until(bound, `${to} has not taken over from ${leader}`, (snapshot) => {
         if (leaderOf(snapshot) !== leader) return leaderOf(snapshot) === undefined ? undefined : true;
-        // Given up.
+        // The leader has aborted the transfer.
         return nodeIn(snapshot, leader)?.transfer === null ? true : undefined;
       });
     }
   }
 
-  /** Resolves once the node has a snapshot of everything that it had applied when it was asked. */
+  /**
+   * Requests a snapshot and resolves once it covers everything that the node had applied at the time of the
+   * request.
+   */
   async snapshot(node: NodeId, order: Order): Promise<void> {
     const bound = this.#bound(order);
     const upTo = this.#live.node(node)?.applied ?? 0;
@@ -192,17 +200,20 @@ export class Operator {
     }
   }
 
-  /** The node times out now. Rejects with what it says against it. */
+  /** Makes the node start an election immediately. Rejects with the node's reason if it cannot. */
   async campaign(node: NodeId, order: Order): Promise<void> {
     await this.#demand(node, { kind: 'campaign' }, order);
   }
 
-  /** The node forgets who leads. Rejects with what it says against it. */
+  /** Makes the node forget its leader. Rejects with the node's reason if it cannot. */
   async forgetLeader(node: NodeId, order: Order): Promise<void> {
     await this.#demand(node, { kind: 'forget-leader' }, order);
   }
 
-  /** Resolves once every node that runs has heard it. Rejects with what one of them says against it. */
+  /**
+   * Changes the options and resolves once every running node has received them. Rejects if a node rejects
+   * them.
+   */
   async setOptions(options: OptionChanges, order: Order): Promise<void> {
     const bound = this.#bound(order);
     const { cause } = order;
@@ -216,24 +227,24 @@ export class Operator {
     if (refused !== undefined) throw new Refused(sentence(`${refused.node} refused: ${refused.refusal}`));
   }
 
-  /** Resolves once the node has applied whatever was committed when this was called. */
+  /** Resolves once the node has applied everything that was committed at the time of the call. */
   async caughtUp(node: NodeId, order: Order): Promise<void> {
     await this.#caughtUp(node, this.#bound(order));
   }
 
-  /** Resolves with the leader, once there is one that runs. */
+  /** Waits for a running leader and returns it. */
   async leader(order: Order): Promise<NodeId> {
     return this.#leader(this.#bound(order));
   }
 
-  /** The changes with the disks that the nodes work on. Throws {@link Refused} for a node that is not there. */
+  /** Adds each node's current storage id to the changes. Throws {@link Refused} for an unknown node. */
   withDisks(changes: readonly MembershipChange[]): MembershipChange[] {
     return changes.map((change) =>
       change.kind === 'remove' ? change : { ...change, storage: this.#cluster.node(change.node).storageId },
     );
   }
 
-  /** What a protocol does not have, every replica would refuse for ever. */
+  /** Throws if the protocol does not support the command, because retrying it would never succeed. */
   #demandKnown(kind: OperatorInput['kind']): void {
     const why = protocolNamed(this.#cluster.protocol).refuses?.[kind];
     if (why !== undefined) throw new Refused(sentence(why));
@@ -280,13 +291,16 @@ export class Operator {
     return this.#cluster.nodes.some((node) => node.id === id && node.alive && !node.paused);
   }
 
-  /** Whether the leader has taken the command; if not, why is noted and a moment has passed. */
+  /**
+   * Sends a command to the leader and returns true if it was accepted. Otherwise, it notes the reason and
+   * pauses briefly.
+   */
   async #ask(leader: NodeId, command: OperatorInput, bound: Bound): Promise<boolean> {
     let refusal: string | undefined;
     try {
       refusal = await this.#refusalOf(leader, command, bound);
     } catch (error) {
-      // The leader has gone down meanwhile: somebody else will lead.
+      // The leader has gone down in the meantime, so retry with the next one.
       if (!(error instanceof Refused)) throw error;
       refusal = error.message;
     }
@@ -300,7 +314,10 @@ export class Operator {
     if (refusal !== undefined) throw new Refused(sentence(`${node} refused: ${refusal}`));
   }
 
-  /** Sends the command and waits until it was heard. Throws {@link Refused} when the node cannot hear. */
+  /**
+   * Sends a command, waits for its receipt and returns any rejection. Throws {@link Refused} if the node
+   * cannot receive commands.
+   */
   async #refusalOf(node: NodeId, command: OperatorInput, bound: Bound): Promise<string | undefined> {
     const { cause } = bound.order;
     const before = this.#live.heard(cause).length;
@@ -333,7 +350,7 @@ function comesBackAs(node: NodeId): string {
   return `${node} was removed and comes back on another disk, without what it promised on the old one: add it as a learner and promote it.`;
 }
 
-/** Names of nodes stay as they are. */
+/** Turns a reason into a sentence, without capitalizing a leading node name. */
 function sentence(reason: string): string {
   const first = /^n\d/.test(reason) ? reason.charAt(0) : reason.charAt(0).toUpperCase();
   return `${first}${reason.slice(1)}.`;

@@ -1,4 +1,7 @@
-/** Carries out commands on a running or simulated cluster, whoever asks. What is asked of replicas is seen through until it is done or refused. */
+/**
+ * Executes commands on a real or simulated cluster. For a command to the replicas, it waits until the command
+ * completes or is rejected.
+ */
 import type { Healed } from '../cluster/fault-book.ts';
 import type { StagedCluster } from '../cluster/running-cluster.ts';
 import type { MembershipChange, NodeId } from '../consensus/replica.ts';
@@ -29,24 +32,33 @@ type ReplicaCommand = Exclude<
   | Extract<Command, { kind: 'heal' | 'workload' | 'stop-at-finding' }>
 >;
 
-/** What a command's record leaves out: it keeps the text of earlier versions, because a run that is performed again must record the very same. */
+/**
+ * Command parameters that are not recorded. The recorded command keeps its released format, because a
+ * replayed run must record exactly the same events.
+ */
 export interface Unsaid {
-  /** New nodes that a change of membership starts, stopping afterwards whom it removes; absent: no process starts or stops. */
+  /**
+   * The new nodes that a membership change starts. Removed nodes are then stopped too. If absent, no process
+   * is started or stopped.
+   */
   readonly starts?: readonly NodeId[];
-  /** The workload whose clients pause. */
+  /** The workload to apply instead of the recorded one, used to pause its clients. */
   readonly workload?: WorkloadAsked;
-  /** A healing that leaves a node out is refused, unless it is this one, whose disk is being replaced. */
+  /** If set, a heal fails unless every node is healed, except for this one, whose disk is being replaced. */
   readonly allMendedBut?: NodeId | 'nobody';
 }
 
-/** Who asks, and for how long they wait. */
+/** The origin of a command and how long the caller waits for it. */
 export interface Asker extends Omit<Order, 'cause'> {
-  /** The name under which it is recorded: `window`, `scenario`. */
+  /** The origin to record, such as `window` or `scenario`. */
   readonly origin: string;
   readonly unsaid?: Unsaid;
 }
 
-/** How the parts of a scenario ask; `msMax` is for what needs the replicas' consent. */
+/**
+ * The function with which scenario steps execute commands. `msMax` applies to commands that the replicas must
+ * accept.
+ */
 export type Ask = (command: Command, unsaid?: Unsaid, msMax?: number) => Promise<CommandResult>;
 
 export class Performer {
@@ -59,7 +71,10 @@ export class Performer {
     this.#operator = new Operator(cluster, live);
   }
 
-  /** Records the command and carries it out. Rejects with a sentence; with `Refused`, which is recorded too, when it cannot be done now. */
+  /**
+   * Records a command and executes it. Rejects with a user-facing error. If the command is not possible now,
+   * the error is `Refused` and is also recorded.
+   */
   async ask(command: Command, { origin, unsaid = {}, ...bounds }: Asker): Promise<CommandResult> {
     const cause = this.#cluster.recordOperator(command, origin);
     try {
@@ -73,7 +88,7 @@ export class Performer {
     }
   }
 
-  /** Whether it is on record that this was refused. */
+  /** True if this rejection has already been recorded. */
   hasRecorded(refusal: Refused): boolean {
     return this.#recorded.has(refusal);
   }
@@ -251,7 +266,7 @@ export class Performer {
   }
 }
 
-/** Whether a node is new, or one that is there changes what it is. */
+/** Sorts membership changes into additions of new nodes, promotions, demotions and removals. */
 function wishOf(changes: readonly MembershipChange[], starts: readonly NodeId[]): MembershipWish {
   const present = (wanted: MembershipChange['kind']): NodeId[] =>
     changes.filter(({ kind, node }) => kind === wanted && !starts.includes(node)).map(({ node }) => node);
@@ -265,7 +280,10 @@ function wishOf(changes: readonly MembershipChange[], starts: readonly NodeId[])
   };
 }
 
-/** Throws {@link Refused} and what they say when nodes stay out that must not; all others are mended by then. */
+/**
+ * Builds the result of a heal. Throws {@link Refused} with the reasons if a required node was not healed. All
+ * other nodes are healed by then.
+ */
 function healed(done: Healed, but: Unsaid['allMendedBut']): CommandResult {
   const out = but === undefined ? [] : done.refused.filter(({ node }) => node !== but);
   if (out.length > 0)

@@ -1,10 +1,10 @@
-/** How a scenario goes through time, real or virtual, and leaves a cluster mended. */
+/** The clock that scenarios and commands use, in real or virtual time. */
 
-/** Time as the stage has it: real or virtual. */
+/** A real or virtual clock. */
 export interface StageClock {
-  /** Milliseconds from some moment on. */
+  /** Returns the milliseconds since an arbitrary origin. */
   nowMs(): number;
-  /** @returns what calls it off */
+  /** Schedules a task and returns a function that cancels it. */
   after(ms: number, task: () => void): () => void;
 }
 
@@ -16,7 +16,7 @@ export const realClock: StageClock = {
   },
 };
 
-/** Resolves after so long, or as soon as the run is ended. */
+/** Resolves after `ms`, or as soon as `signal` aborts. */
 export function pause(clock: StageClock, ms: number, signal?: AbortSignal): Promise<void> {
   if (signal?.aborted === true || ms <= 0) return Promise.resolve();
   return new Promise((resolve) => {

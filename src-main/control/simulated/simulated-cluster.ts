@@ -1,4 +1,7 @@
-/** A simulated cluster as a stage for scenarios: what an operator can do to processes, done to simulated nodes in virtual time. */
+/**
+ * A simulated cluster that scenarios can control. It applies operator actions to simulated nodes in virtual
+ * time.
+ */
 import { underLeader } from '../../consensus/log-options.ts';
 import type { RecordedCommand } from '../../trace/model/commands.ts';
 import { Refused } from '../../trace/model/refused.ts';
@@ -43,16 +46,16 @@ export interface SimulatedPlan {
   readonly options: ProtocolOptions;
   readonly seed: number;
   readonly bug?: Bug;
-  /** Absent: as quick as loopback and a good disk. */
+  /** Defaults to the speed of loopback and a fast disk. */
   readonly environment?: Environment;
   readonly operationTimeoutMs: number;
 }
 
 export interface SimulatedEvents {
   event(event: TraceEvent): void;
-  /** Somebody who waited can go on. */
+  /** Called when a waiting caller can continue. */
   woken(): void;
-  /** A node's own rules were broken. */
+  /** Called when a node fails, for example on a violated invariant. */
   failed(node: NodeId, error: unknown): void;
 }
 
@@ -64,7 +67,7 @@ export class SimulatedCluster implements StagedCluster {
   readonly #simulation: Simulation;
   readonly #load: SimulatedLoad;
   readonly #stepping: SimulatedStepping;
-  /** By name; nobody speaks to them any more. */
+  /** The removed nodes, by name. */
   readonly #removed = new Map<NodeId, SimNode>();
 
   constructor(plan: SimulatedPlan, events: SimulatedEvents) {
@@ -101,32 +104,35 @@ export class SimulatedCluster implements StagedCluster {
     this.#simulation.start(simulated);
   }
 
-  /** Has `task` run at that moment of the run. */
+  /** Schedules `task` for the given time in the run. */
   at(atNs: Nanoseconds, task: () => void): void {
     this.#simulation.timeline.at(atNs, task);
   }
 
-  /** The options that nodes go by that start now. */
+  /** The options for a node that starts now. */
   get options(): ProtocolOptions {
     return this.#simulation.options;
   }
 
-  /** Why these options cannot change while it runs, beginning with the option's name; undefined if they can. */
+  /**
+   * Returns why the options cannot be changed at runtime, or undefined if they can. The message starts with
+   * the option's name.
+   */
   flawOfOptions(changes: OptionChanges): string | undefined {
     return this.#simulation.protocol.options.flawOfChanges(this.options, changes);
   }
 
-  /** Random numbers of the run's seed, or of the one that it goes on with. */
+  /** Returns a random stream derived from the run's current seed. */
   stream(purpose: string, number: number): () => number {
     return this.#simulation.streams.of(purpose, number);
   }
 
-  /** Everything random goes on by another seed. */
+  /** Switches all randomness to a new seed. */
   reseed(seed: number): void {
     this.#simulation.streams.reseed(seed);
   }
 
-  /** Time goes on to the next thing that happens. Throws when nothing ever will. */
+  /** Advances virtual time to the next scheduled task. Throws if there is none. */
   advance(): void {
     if (!this.#simulation.timeline.next(Infinity))
       throw new Error('Nothing happens in the simulation any more.');
@@ -148,7 +154,7 @@ export class SimulatedCluster implements StagedCluster {
     return this.#simulation.journal.recordedNs;
   }
 
-  /** Over the content of every event so far, in order. */
+  /** A hash over the content of all events so far, in order. */
   get hash(): string {
     return this.#simulation.journal.hash;
   }
@@ -265,7 +271,7 @@ export class SimulatedCluster implements StagedCluster {
     return this.#load.call(call, cause, node);
   }
 
-  /** The run is over: clients end what is under way, then every node stops. */
+  /** Ends the run. Clients finish their operations in flight, and then every node stops. */
   stop(reason: string): void {
     this.#load.end();
     while (this.#load.underWay > 0) this.advance();
@@ -273,7 +279,7 @@ export class SimulatedCluster implements StagedCluster {
     this.#simulation.record({ kind: 'run-stopped', reason });
   }
 
-  /** What every node's disk holds. */
+  /** The contents of every node's disk. */
   get disks(): Disk[] {
     return [...this.#simulation.nodes.values(), ...this.#removed.values()]
       .sort((a, b) => byNumber(a.id, b.id))

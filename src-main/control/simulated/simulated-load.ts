@@ -1,4 +1,4 @@
-/** The clients of a simulated run: those of a load process, in virtual time. */
+/** The clients of a simulated run. They use the same code as the load process, in virtual time. */
 import type { Workload as Shape } from '../../cluster/load.ts';
 import type { NodeId } from '../../consensus/replica.ts';
 import { ClientConsole } from '../../node/client/console.ts';
@@ -9,7 +9,10 @@ import type { SessionPlan } from '../../simulation/engine/clients.ts';
 import type { Simulation } from '../../simulation/engine/simulation.ts';
 import type { EventId } from '../../trace/model/events.ts';
 
-/** In a closed loop a client rests so long between two operations: without that, virtual time would be nothing but operations. */
+/**
+ * A closed-loop client's think time between two operations. Without it, operations would dominate the
+ * simulation.
+ */
 const REST_MS = { min: 2, max: 12 };
 
 export class SimulatedLoad {
@@ -18,7 +21,7 @@ export class SimulatedLoad {
   readonly #console: ClientConsole;
   readonly #woken: () => void;
 
-  /** @param woken somebody who waited for a call can go on */
+  /** @param woken Called when a call completes and its waiting caller can continue. */
   constructor({ clients, streams }: Simulation, plan: SessionPlan, woken: () => void) {
     const random = streams.of('workload');
     const restMs = (): number => REST_MS.min + random() * (REST_MS.max - REST_MS.min);
@@ -28,7 +31,7 @@ export class SimulatedLoad {
     this.#woken = woken;
   }
 
-  /** Operations that have not ended. */
+  /** The number of operations in flight. */
   get underWay(): number {
     return this.#session.underWay;
   }
@@ -37,7 +40,7 @@ export class SimulatedLoad {
     this.#workload.set(shape);
   }
 
-  /** Nothing new begins. */
+  /** Stops starting new operations. */
   end(): void {
     this.#workload.set({ clients: 0, keys: 1, valueBytes: 0, readRatio: 0 });
   }

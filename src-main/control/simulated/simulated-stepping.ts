@@ -1,4 +1,4 @@
-/** Going through a simulated run one message at a time, as `cluster/stepping.ts` does with a real one. */
+/** Step mode for a simulated run, equivalent to `cluster/stepping.ts` for a real one. */
 import type { NodeId } from '../../consensus/replica.ts';
 import type { Simulation } from '../../simulation/engine/simulation.ts';
 import type { EventId, FaultId } from '../../trace/model/events.ts';
@@ -8,7 +8,7 @@ import { Refused } from '../../trace/model/refused.ts';
 
 export class SimulatedStepping {
   readonly #simulation: Simulation;
-  /** What it is made of. */
+  /** The faults that implement step mode. */
   #ids: FaultId[] = [];
 
   constructor(simulation: Simulation) {
@@ -33,7 +33,7 @@ export class SimulatedStepping {
     this.#ids = [];
   }
 
-  /** @returns the node that takes it in */
+  /** Delivers the oldest held message and returns its receiver. */
   step(cause: EventId): NodeId {
     const { nodes, book } = this.#simulation;
     let next: { readonly id: NodeId; readonly sinceNs: number } | undefined;
