@@ -116,18 +116,20 @@ export class ReaderProcess {
     void this.#child.exited.then((exit) => {
       this.#watch?.end();
       const how = this.#watch?.exceeded;
-      const ended = `ended (${exit.signal ?? `code ${exit.code}`})`;
-      const why = how === undefined ? (exit.lastWords ?? ended) : `${how} and was ended`;
+      const ended = `exited (${exit.signal ?? `code ${exit.code}`})`;
+      const why = how === undefined ? (exit.lastWords ?? ended) : `${how} and was stopped`;
       if (foreign) {
         this.#child.refuse(
           new TraceRefused(
-            `${this.#name} cannot be opened: its reader ${how === undefined ? ended : why}. It is damaged, or made to do harm; copy it again from where it came.`,
+            `${this.#name} cannot be opened: its reader ${how === undefined ? ended : why}. The file may be damaged or malicious, so get a fresh copy from its source.`,
           ),
         );
       }
       for (const [id, { query }] of [...this.#waiting]) {
         const reason = foreign && how === undefined ? ended : why;
-        this.#take(id)?.reject(new Error(`${this.#name} cannot answer "${query}": its reader ${reason}.`));
+        this.#take(id)?.reject(
+          new Error(`The "${query}" query on ${this.#name} failed: its reader ${reason}.`),
+        );
       }
     });
     this.#child.send({ kind: 'start', traceFile: file, foreign });
@@ -172,7 +174,7 @@ export class ReaderProcess {
 
   /** Like {@link query}, but returns the result as JSON text, for callers that only forward it. */
   queryText<Q extends QueryName>(query: Q, params: QueryParams<Q>): Promise<string> {
-    if (!this.running) return Promise.reject(new Error(`The reader of ${this.#name} has ended.`));
+    if (!this.running) return Promise.reject(new Error(`The reader of ${this.#name} has exited.`));
     const id = ++this.#count;
     return new Promise((resolve, reject) => {
       this.#waiting.set(id, { query, resolve, reject });
@@ -215,7 +217,7 @@ export class ReaderProcess {
     this.#deadline = setTimeout(() => {
       this.#take(id)?.reject(
         new Error(
-          `The trace ${this.#name} did not answer "${query}" within ${QUERY_MS_MAX / 1000} s; its reader was ended.`,
+          `The "${query}" query on ${this.#name} timed out after ${QUERY_MS_MAX / 1000} s, so its reader was stopped.`,
         ),
       );
       this.#child.signal('SIGKILL');

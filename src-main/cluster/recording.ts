@@ -121,7 +121,7 @@ export class Recording {
     this.#events.record({ kind: 'process-spawned', node: 'recorder', pid: child.pid, of: incarnation });
     void child.exited.then((exit) => {
       for (const { reject } of this.#marking.values())
-        reject(new Error('The recorder ended before it had kept the bookmark. Try again.'));
+        reject(new Error('The recorder exited before it saved the bookmark. Try again.'));
       this.#marking.clear();
       const error = this.#lastError ?? exit.lastWords;
       this.#events.record({
@@ -158,7 +158,7 @@ export class Recording {
   #again(): void {
     if (++this.#failures > FAILURES_MAX) {
       this.#events.failed(
-        `The recorder of ${this.#config.traceFile} ended ${this.#failures} times in a row${this.#lastError ? `: ${this.#lastError.replace(/\.$/, '')}` : ''}. The events wait in ${this.#config.spoolFolder}.`,
+        `The recorder of ${this.#config.traceFile} exited ${this.#failures} times in a row${this.#lastError ? `: ${this.#lastError.replace(/\.$/, '')}` : ''}. The remaining events are in ${this.#config.spoolFolder}.`,
       );
       return;
     }
@@ -220,7 +220,7 @@ export class Recording {
       }
       if (attempt === 3) {
         throw new Error(
-          `The trace ${this.#config.traceFile} could not be closed: ${this.#lastError ?? outcome.lastWords ?? 'the recorder ended'}. It opens as cut off.`,
+          `The trace ${this.#config.traceFile} could not be closed: ${this.#lastError ?? outcome.lastWords ?? 'the recorder exited'}. It can still be opened as an incomplete trace.`,
         );
       }
     }

@@ -41,6 +41,6 @@ export async function restoreDisks(
   if (refusal !== undefined) throw new Refused(refusal);
   throw new Error(
     exit.lastWords ??
-      `The disks were not restored within ${RESTORE_MS_MAX / 1000} s. Fork an earlier moment, at which the logs were shorter.`,
+      `The disks were not restored within ${RESTORE_MS_MAX / 1000} s. Fork at an earlier time, when the logs were shorter.`,
   );
 }

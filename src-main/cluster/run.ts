@@ -158,7 +158,7 @@ export class Run {
   static async start(config: ClusterConfig, events: ClusterEvents): Promise<Run> {
     const ids = config.header.nodes;
     if (ids.length < NODES_MIN || ids.length > NODES_MAX) {
-      throw new Error(`A cluster has ${NODES_MIN} to ${NODES_MAX} nodes, not ${ids.length}.`);
+      throw new Error(`A cluster must have ${NODES_MIN} to ${NODES_MAX} nodes, not ${ids.length}.`);
     }
     const ports = await ClusterPorts.claim();
     const forget = remover([

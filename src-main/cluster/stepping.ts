@@ -37,7 +37,7 @@ export class Stepping {
    * or join later.
    */
   async begin(cause?: EventId): Promise<void> {
-    if (this.on) throw new Refused('The cluster goes step by step already.');
+    if (this.on) throw new Refused('The cluster is already in step mode.');
     const nodes = this.#nodes.present.map(({ id }) => id);
     this.#ids = await this.#faults.injectAll(this.#stopping(nodes, allLinks(nodes)), cause);
     this.tellClients();
@@ -57,7 +57,7 @@ export class Stepping {
 
   /** Delivers the held messages and resumes the clocks. */
   async end(cause?: EventId): Promise<void> {
-    if (!this.on) throw new Refused('The cluster does not go step by step.');
+    if (!this.on) throw new Refused('The cluster is not in step mode.');
     await this.#faults.endThose(this.#ids, cause);
     this.#ids = [];
   }
@@ -79,14 +79,14 @@ export class Stepping {
       this.#nodes.present.map(async (node) => {
         const sinceNs = await node.heldSinceNs();
         if (sinceNs === undefined)
-          throw new Refused(`Which message is next is not known, because of ${node.id}: ${HANGS}.`);
+          throw new Refused(`Cannot determine the next message without ${node.id}: ${HANGS}.`);
         return { node, sinceNs };
       }),
     );
     const next = waiting.reduce((oldest, one) => (one.sinceNs < oldest.sinceNs ? one : oldest));
-    if (next.sinceNs === Infinity) throw new Refused('No message is held anywhere.');
+    if (next.sinceNs === Infinity) throw new Refused('There are no held messages.');
     const released = await next.node.release('next', 'deliver', cause);
-    if (released !== 1) throw new Refused(`${next.node.id} did not release the message that it holds.`);
+    if (released !== 1) throw new Refused(`${next.node.id} did not release its held message.`);
     return next.node.id;
   }
 

@@ -30,7 +30,7 @@ export class Turnover {
    * the promise rejects.
    */
   async join(id: NodeId, cause?: EventId): Promise<Member> {
-    if (!/^n[1-9]$/.test(id)) throw new Refused(`A node is called n1 to n${NODES_MAX}, not ${id}.`);
+    if (!/^n[1-9]$/.test(id)) throw new Refused(`${id} is not a valid node name. Use n1 to n${NODES_MAX}.`);
     const node = this.#nodes.join(id);
     this.#tellAddresses();
     try {

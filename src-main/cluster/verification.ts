@@ -91,8 +91,8 @@ class PartVerification {
     this.ended = this.#child.exited.then((exit) => {
       this.#over = true;
       watch.end();
-      const how = watch.exceeded ?? `ended (${exit.signal ?? `code ${exit.code}`})`;
-      return problems ?? [`the process that verified it ${how}`];
+      const how = watch.exceeded ?? `exited (${exit.signal ?? `code ${exit.code}`})`;
+      return problems ?? [`the verification process ${how}`];
     });
   }
 

@@ -42,8 +42,9 @@ export class Bound {
   }
 
   over(missing: string): NotDone {
-    if (this.order.signal?.aborted === true) return new NotDone('The run was ended before this was done.');
+    if (this.order.signal?.aborted === true)
+      return new NotDone('The run ended before the command completed.');
     const obstacle = this.#obstacle === undefined || this.#obstacle === missing ? '' : ` (${this.#obstacle})`;
-    return new NotDone(`Not done within ${this.order.msMax / 1000} s: ${missing}${obstacle}.`);
+    return new NotDone(`Timed out after ${this.order.msMax / 1000} s: ${missing}${obstacle}.`);
   }
 }

@@ -27,7 +27,7 @@ export interface MembershipWish {
 
 /** How long to wait for a node to record that it received a command. */
 const HEARD_MS_MAX = 5_000;
-const UNHEARD = 'nothing in the recording shows that it heard the command';
+const UNHEARD = 'the trace does not show that it received the command';
 
 export class Operator {
   readonly #cluster: StagedCluster;
@@ -91,7 +91,7 @@ export class Operator {
       if (asked && committed !== undefined && isMade(committed, changes, transition)) return committed;
       const inForce = this.#live.node(leader)?.configuration;
       if (inForce === undefined || inForce === null) {
-        await bound.pause(`${leader} has not said which configuration it goes by`);
+        await bound.pause(`${leader} has not reported its configuration`);
         continue;
       }
       const { configuration } = inForce;
@@ -109,7 +109,7 @@ export class Operator {
       asked = true;
       const command = { kind: 'change-membership', changes, transition } as const;
       if (!(await this.#ask(leader, command, bound))) continue;
-      await this.#until(bound, `the change that ${leader} made is not committed`, (snapshot) => {
+      await this.#until(bound, `the change on ${leader} is not committed`, (snapshot) => {
         const now = committedConfiguration(snapshot);
         if (now !== undefined && isMade(now, changes, transition)) return true;
         return leaderOf(snapshot) === leader ? undefined : true;
@@ -126,7 +126,7 @@ export class Operator {
       const leader = await this.#leader(bound);
       const committed = committedConfiguration(this.#live.latest);
       if (committed !== undefined && !isJoint(committed)) {
-        if (before === undefined) throw new Refused('The configuration is not joint.');
+        if (before === undefined) throw new Refused('The cluster is not in a joint configuration.');
         const { voters, learners, learnersNext } = before;
         const gone = before.outgoing.filter(
           (node) => ![...voters, ...learners, ...learnersNext].includes(node),
@@ -136,7 +136,7 @@ export class Operator {
       }
       before ??= committed;
       if (!(await this.#ask(leader, { kind: 'leave-joint' }, bound))) continue;
-      await this.#until(bound, `the change that ${leader} made is not committed`, (snapshot) => {
+      await this.#until(bound, `the change on ${leader} is not committed`, (snapshot) => {
         const now = committedConfiguration(snapshot);
         return (now !== undefined && !isJoint(now)) || leaderOf(snapshot) !== leader ? true : undefined;
       });
@@ -151,7 +151,7 @@ export class Operator {
   async replace(node: NodeId, order: Order): Promise<void> {
     const known = committedConfiguration(this.#live.latest);
     this.#cluster.node(node);
-    if (known === undefined || !isMember(known, node)) throw new Refused(`${node} is no member.`);
+    if (known === undefined || !isMember(known, node)) throw new Refused(`${node} is not a member.`);
     const isSettled = protocolNamed(this.#cluster.protocol).refuses?.['change-membership'] !== undefined;
     if (isSettled) return this.#cluster.replaceDisk(node, order.cause);
     await this.change([{ kind: 'remove', node }], 'auto', order);
@@ -168,11 +168,11 @@ export class Operator {
       const leader = await this.#leader(bound);
       if (leader === to) {
         if (asked) return;
-        throw new Refused(`${to} leads already.`);
+        throw new Refused(`${to} is already the leader.`);
       }
       const configuration = this.#live.node(leader)?.configuration?.configuration;
       if (configuration !== undefined && !isVoter(configuration, to))
-        throw new Refused(`${to} has no vote, so it cannot lead.`);
+        throw new Refused(`${to} is not a voter, so it cannot become the leader.`);
       asked = true;
       if (!(await this.#ask(leader, { kind: 'transfer-leadership', to }, bound))) continue;
       await this.#until(bound, `${to} has not taken over from ${leader}`, (snapshot) => {
@@ -193,8 +193,8 @@ export class Operator {
     for (;;) {
       if (hasSnapshot(this.#live.node(node), upTo)) return;
       const refusal = await this.#refusalOf(node, { kind: 'snapshot' }, bound);
-      if (refusal !== undefined) await bound.pause(`${node} refused: ${refusal}`);
-      await this.#until(bound, `${node} has saved none`, (snapshot) =>
+      if (refusal !== undefined) await bound.pause(`${node} rejected the command: ${refusal}`);
+      await this.#until(bound, `${node} has not saved a snapshot`, (snapshot) =>
         hasSnapshot(nodeIn(snapshot, node), upTo) || refusal !== undefined ? true : undefined,
       );
     }
@@ -219,12 +219,13 @@ export class Operator {
     const { cause } = order;
     const running = this.#cluster.nodes.filter(({ id }) => this.#isUp(id)).map(({ id }) => id);
     this.#cluster.setOptions(options, cause);
-    const heard = await this.#until(bound, 'not every node has heard of it', () => {
+    const heard = await this.#until(bound, 'not every node has received the command', () => {
       const answers = this.#live.heard(cause);
       return running.every((id) => answers.some(({ node }) => node === id)) ? answers : undefined;
     });
     const refused = heard.find(({ refusal }) => refusal !== undefined);
-    if (refused !== undefined) throw new Refused(sentence(`${refused.node} refused: ${refused.refusal}`));
+    if (refused !== undefined)
+      throw new Refused(sentence(`${refused.node} rejected the command: ${refused.refusal}`));
   }
 
   /** Resolves once the node has applied everything that was committed at the time of the call. */
@@ -271,7 +272,7 @@ export class Operator {
 
   async #caughtUp(node: NodeId, bound: Bound): Promise<void> {
     const upTo = await this.#until(bound, 'no leader is known', committedTo);
-    await this.#until(bound, `${node} has not caught up with entry ${upTo}`, (snapshot) =>
+    await this.#until(bound, `${node} has not caught up to entry ${upTo}`, (snapshot) =>
       (nodeIn(snapshot, node)?.applied ?? -1) >= upTo ? true : undefined,
     );
   }
@@ -304,14 +305,14 @@ export class Operator {
       if (!(error instanceof Refused)) throw error;
       refusal = error.message;
     }
-    if (refusal !== undefined) await bound.pause(`${leader} refused: ${refusal}`);
+    if (refusal !== undefined) await bound.pause(`${leader} rejected the command: ${refusal}`);
     return refusal === undefined;
   }
 
   async #demand(node: NodeId, command: OperatorInput, order: Order): Promise<void> {
     const refusal = await this.#refusalOf(node, command, this.#bound(order));
     if (refusal === UNHEARD) throw new NotDone(`${node}: ${UNHEARD}.`);
-    if (refusal !== undefined) throw new Refused(sentence(`${node} refused: ${refusal}`));
+    if (refusal !== undefined) throw new Refused(sentence(`${node} rejected the command: ${refusal}`));
   }
 
   /**
@@ -327,7 +328,7 @@ export class Operator {
       Math.min(HEARD_MS_MAX, bound.leftMs),
       bound.order.signal,
     );
-    bound.demandTime(`${node} has not heard of it`);
+    bound.demandTime(`${node} has not received the command`);
     return heard === undefined ? UNHEARD : heard.refusal;
   }
 
@@ -347,7 +348,7 @@ function nodeIn(snapshot: Seen, id: NodeId): NodeState | undefined {
 }
 
 function comesBackAs(node: NodeId): string {
-  return `${node} was removed and comes back on another disk, without what it promised on the old one: add it as a learner and promote it.`;
+  return `${node} was removed and would return with a new disk, without its earlier votes and entries. Add it as a learner and then promote it.`;
 }
 
 /** Turns a reason into a sentence, without capitalizing a leading node name. */

@@ -121,8 +121,13 @@ export class Performer {
         const { kind: _, ...workload } = command;
         this.#setWorkload(unsaid.workload ?? workload);
         const { clients, perSecond } = workload;
-        const rate = perSecond === undefined ? '' : `, ${perSecond} times a second in all`;
-        return { text: clients === 0 ? 'The workload is off.' : `${clients} clients write${rate}.` };
+        const rate = perSecond === undefined ? '' : `, at a total of ${perSecond} operations per second`;
+        return {
+          text:
+            clients === 0
+              ? 'The workload is off.'
+              : `${clients} ${clients === 1 ? 'client is' : 'clients are'} running${rate}.`,
+        };
       }
       case 'put':
       case 'get':
@@ -139,10 +144,12 @@ export class Performer {
 
   #stopAtFinding(on: boolean): CommandResult {
     if (this.#cluster.stopsAtFinding === undefined)
-      throw new Refused('A simulated cluster is not frozen at findings.');
+      throw new Refused('A simulated cluster cannot be frozen at a finding.');
     this.#cluster.stopsAtFinding = on;
     return {
-      text: on ? 'The cluster is frozen at the next finding.' : 'The cluster goes on whatever is found.',
+      text: on
+        ? 'The cluster will freeze at the next finding.'
+        : 'The cluster will keep running after a finding.',
     };
   }
 
@@ -160,10 +167,10 @@ export class Performer {
         return began({ type: 'stop', node }, `${node} was stopped.`);
       case 'resume':
         await this.#cluster.resume(node, cause);
-        return { text: `${node} goes on.` };
+        return { text: `${node} was resumed.` };
       case 'restart':
         await this.#cluster.restart(node, cause);
-        return { text: `${node} was started again on its own disk.` };
+        return { text: `${node} was restarted from its own disk.` };
       case 'copy-disk':
         await this.#cluster.copyDisk(node, cause);
         return { text: `The disk of ${node} was copied.` };
@@ -174,25 +181,25 @@ export class Performer {
     switch (command.kind) {
       case 'inject': {
         const fault = await this.#cluster.inject(command.fault, cause, command.forMs);
-        return { text: `The fault ${fault} acts: ${describeFault(command.fault)}.`, fault };
+        return { text: `Fault ${fault} is active: ${describeFault(command.fault)}.`, fault };
       }
       case 'end-fault':
         await this.#cluster.endFault(command.fault, cause);
-        return { text: `The fault ${command.fault} is over.` };
+        return { text: `Fault ${command.fault} has ended.` };
       case 'stepping':
         await this.#cluster.setStepping(command.on, cause);
         return {
           text: command.on
-            ? 'Every clock stands still and every message is held.'
-            : 'Clocks and messages go on.',
+            ? 'All clocks are frozen and all messages are held.'
+            : 'Clocks and message delivery have resumed.',
         };
       case 'step':
-        return { text: `${await this.#cluster.step(cause)} takes in the message that waited longest.` };
+        return { text: `Delivered the oldest held message to ${await this.#cluster.step(cause)}.` };
       case 'release': {
         const { node, which, how } = command;
         const messages = await this.#cluster.release(node, which, how, cause);
         const what = `${messages} held ${messages === 1 ? 'message' : 'messages'} to ${node}`;
-        return { text: `${what}: ${how === 'drop' ? 'dropped' : 'delivered'}.` };
+        return { text: `${how === 'drop' ? 'Dropped' : 'Delivered'} ${what}.` };
       }
     }
   }
@@ -202,25 +209,25 @@ export class Performer {
     switch (command.kind) {
       case 'campaign':
         await operator.campaign(command.node, order);
-        return `${command.node} campaigns now.`;
+        return `${command.node} has started an election.`;
       case 'forget-leader':
         await operator.forgetLeader(command.node, order);
-        return `${command.node} knows of no leader now.`;
+        return `${command.node} has forgotten its leader.`;
       case 'snapshot':
         await operator.snapshot(command.node, order);
         return `${command.node} has saved a snapshot.`;
       case 'transfer':
         await operator.transfer(command.node, order);
-        return `${command.node} leads now.`;
+        return `${command.node} is now the leader.`;
       case 'leave-joint':
         await operator.leaveJoint(order);
-        return 'The joint configuration has been left.';
+        return 'The cluster has left the joint configuration.';
       case 'replace-node':
         await operator.replace(command.node, order);
-        return `${command.node} is back on an empty disk, as a learner.`;
+        return `${command.node} has rejoined as a learner with an empty disk.`;
       case 'set-options':
         await operator.setOptions(command.options, order);
-        return 'Every node goes by the new options.';
+        return 'All nodes now use the new options.';
       case 'change-membership':
         return this.#changeMembership(command, starts, order);
       case 'add-node':
@@ -244,7 +251,7 @@ export class Performer {
     const wish = { ...wishOf(changes, starts), transition };
     if (awaited === false) {
       await this.#operator.askForChange(wish, order);
-      return 'The leader was asked.';
+      return 'The change was sent to the leader.';
     }
     await this.#operator.changeMembership(wish, order);
     return 'The change is committed.';
@@ -261,7 +268,7 @@ export class Performer {
     };
     this.#cluster.node(node);
     await this.#operator.changeMembership(wishes[kind], order);
-    const done = { promote: 'is a voter now', demote: 'is a learner now', 'remove-node': 'was removed' };
+    const done = { promote: 'is now a voter', demote: 'is now a learner', 'remove-node': 'was removed' };
     return `${node} ${done[kind]}.`;
   }
 }
@@ -287,14 +294,14 @@ function wishOf(changes: readonly MembershipChange[], starts: readonly NodeId[])
 function healed(done: Healed, but: Unsaid['allMendedBut']): CommandResult {
   const out = but === undefined ? [] : done.refused.filter(({ node }) => node !== but);
   if (out.length > 0)
-    throw new Refused(out.map(({ node, reason }) => `${node} is not mended: ${reason}`).join(' '));
+    throw new Refused(out.map(({ node, reason }) => `${node} could not be healed: ${reason}`).join(' '));
   return { text: healedWords(done) };
 }
 
 function healedWords({ mended, refused }: Healed): string {
-  const words = mended.length > 0 ? [`Mended ${mended.join(', ')}.`] : [];
-  for (const { node, reason } of refused) words.push(`${node} is not mended: ${reason}`);
-  return words.length === 0 ? 'Nothing was broken.' : words.join(' ');
+  const words = mended.length > 0 ? [`Healed ${mended.join(', ')}.`] : [];
+  for (const { node, reason } of refused) words.push(`${node} could not be healed: ${reason}`);
+  return words.length === 0 ? 'There was nothing to heal.' : words.join(' ');
 }
 
 function clientCall(command: CallCommand): ClientCall {

@@ -135,7 +135,7 @@ export class SimulatedCluster implements StagedCluster {
   /** Advances virtual time to the next scheduled task. Throws if there is none. */
   advance(): void {
     if (!this.#simulation.timeline.next(Infinity))
-      throw new Error('Nothing happens in the simulation any more.');
+      throw new Error('The simulation has no more scheduled events.');
   }
 
   get nodes(): readonly StagedNode[] {
@@ -171,7 +171,7 @@ export class SimulatedCluster implements StagedCluster {
   inject(fault: Fault, cause?: EventId, forMs?: number): Promise<FaultId> {
     return attempt(() => {
       const missed = missesPoint(this.protocol, fault);
-      if (missed !== undefined) throw new Refused(`It would not die: ${missed}.`);
+      if (missed !== undefined) throw new Refused(`This fault would never trigger: ${missed}.`);
       return this.#book.inject(fault, cause, forMs === undefined ? undefined : forMs * MS);
     });
   }
@@ -214,13 +214,13 @@ export class SimulatedCluster implements StagedCluster {
   operate(id: NodeId, command: OperatorInput, cause: EventId): void {
     const node = this.#node(id);
     if (!node.running)
-      throw new Refused(`${id} is ${node.alive ? 'paused' : 'down'} and cannot hear a command.`);
+      throw new Refused(`${id} is ${node.alive ? 'paused' : 'down'} and cannot receive commands.`);
     node.operator(command, cause);
   }
 
   addNode(id: NodeId, cause?: EventId): Promise<unknown> {
     return attempt(() => {
-      if (this.#simulation.nodes.has(id)) throw new Refused(`There is a node ${id} in this cluster already.`);
+      if (this.#simulation.nodes.has(id)) throw new Refused(`This cluster already has a node ${id}.`);
       const known = this.#removed.get(id);
       if (known === undefined) {
         this.#simulation.join(id, cause);
@@ -312,7 +312,7 @@ export class SimulatedCluster implements StagedCluster {
     if (node !== undefined) return node;
     const there = this.nodes.map((present) => present.id);
     if (!this.#removed.has(id)) throw new Refused(noSuchNode(id, there));
-    throw new Refused(`${id} was removed from this cluster; it has ${there.join(', ')}.`);
+    throw new Refused(`${id} was removed from this cluster. The remaining nodes are ${there.join(', ')}.`);
   }
 }
 

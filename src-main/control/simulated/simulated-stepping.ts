@@ -16,7 +16,7 @@ export class SimulatedStepping {
   }
 
   begin(cause?: EventId): void {
-    if (this.#isOn) throw new Refused('The cluster goes step by step already.');
+    if (this.#isOn) throw new Refused('The cluster is already in step mode.');
     const { nodes, book } = this.#simulation;
     const links = linksNotKept(allLinks([...nodes.keys()]), book.acting);
     this.#ids = [...nodes.values()].flatMap(({ id: node, alive }) => {
@@ -27,7 +27,7 @@ export class SimulatedStepping {
   }
 
   end(cause?: EventId): void {
-    if (!this.#isOn) throw new Refused('The cluster does not go step by step.');
+    if (!this.#isOn) throw new Refused('The cluster is not in step mode.');
     const { book } = this.#simulation;
     for (const { id } of book.acting) if (this.#ids.includes(id)) book.end(id, cause);
     this.#ids = [];
@@ -39,7 +39,7 @@ export class SimulatedStepping {
     let next: { readonly id: NodeId; readonly sinceNs: number } | undefined;
     for (const { id, heldSinceNs: sinceNs } of nodes.values())
       if (sinceNs !== undefined && (next === undefined || sinceNs < next.sinceNs)) next = { id, sinceNs };
-    if (next === undefined) throw new Refused('No message is held anywhere.');
+    if (next === undefined) throw new Refused('There are no held messages.');
     book.release(next.id, 'next', 'deliver', cause);
     return next.id;
   }
