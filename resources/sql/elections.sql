@@ -3,7 +3,7 @@ SELECT source AS node, CAST(body ->> '$.term' AS INTEGER) AS term, at_ns FROM ch
 CREATE INDEX temp.candidacy_by_term ON candidacy (term);
 CREATE INDEX temp.candidacy_by_time ON candidacy (at_ns);
 
--- Everything that ends a pre-candidacy. An exit also ends a term of office.
+-- Everything that ends a pre-candidacy. An exit also ends a leadership.
 CREATE TEMP TABLE ending AS
 SELECT CAST(iif(kind = 'process-exited', body ->> '$.node', source) AS TEXT) AS node, pos, at_ns, kind FROM change
 WHERE (kind = 'role' AND body ->> '$.to' <> 'pre-candidate') OR kind IN ('node-started', 'node-stopped', 'process-exited');
@@ -73,7 +73,7 @@ committed AS MATERIALIZED (
     SELECT c.at_ns FROM event c INDEXED BY event_by_kind
     WHERE c.kind = 'commit' AND c.at_ns BETWEEN a.elected_ns AND a.until_ns AND c.source = a.leader AND c.incarnation = a.incarnation
       AND c.seq > a.seq AND (c.at_ns < a.until_ns OR (c.at_ns = a.left_ns AND c.seq < a.left_seq)) ORDER BY c.at_ns LIMIT 1
-  ) AS first_commit_ns, coalesce(( -- the leader began with an entry of its own
+  ) AS first_commit_ns, coalesce(( -- the leader created an entry as soon as it was elected
     SELECT p.step = (SELECT step FROM event e WHERE (e.source, e.incarnation, e.seq) = (a.leader, a.incarnation, a.seq)) FROM proposal p
     WHERE p.source = a.leader AND p.at_ns BETWEEN a.elected_ns AND a.until_ns AND p.seq > a.seq AND coalesce(p.ballot, a.term) = a.term
     ORDER BY p.at_ns, p.seq LIMIT 1

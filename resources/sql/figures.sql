@@ -1,4 +1,4 @@
--- What the run counted:
+-- Message and operation totals:
 SELECT count(*) FILTER (WHERE kind = 'send') AS sent, count(*) FILTER (WHERE kind = 'deliver') AS delivered,
   count(*) FILTER (WHERE kind = 'invoke') AS invoked,
   count(*) FILTER (WHERE kind = 'complete' AND json_extract(body, '$.outcome') = 'ok') AS acknowledged,
@@ -6,7 +6,7 @@ SELECT count(*) FILTER (WHERE kind = 'send') AS sent, count(*) FILTER (WHERE kin
   count(*) FILTER (WHERE kind = 'complete' AND json_extract(body, '$.outcome') = 'unknown') AS unknown
 FROM event;
 
--- When each configuration was adopted and committed, and who took part:
+-- When each configuration was adopted and committed, and its members:
 SELECT json_extract(body, '$.index') AS entry, json_extract(body, '$.configuration.voters') AS voters, json_extract(body, '$.configuration.outgoing') AS outgoing,
   json_extract(body, '$.configuration.learners') AS learners,
   min(at_ns) FILTER (WHERE json_extract(body, '$.stage') = 'adopted') AS adopted_ns,
@@ -14,7 +14,7 @@ SELECT json_extract(body, '$.index') AS entry, json_extract(body, '$.configurati
 FROM event WHERE kind = 'configuration' AND json_extract(body, '$.stage') IN ('adopted', 'committed')
 GROUP BY entry, voters, outgoing, learners ORDER BY adopted_ns;
 
--- How many entries each node let go of because a snapshot holds what they led to:
+-- How many entries each node removed because a snapshot replaced them:
 SELECT e.node, sum(e.last - e.first + 1) AS entries, count(DISTINCT e.to_ns) AS times
 FROM entry e WHERE e.to_ns IS NOT NULL AND EXISTS (
   SELECT 1 FROM event v WHERE v.source = e.node AND v.at_ns = e.to_ns

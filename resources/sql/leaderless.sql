@@ -5,7 +5,7 @@ since AS MATERIALIZED (
     (SELECT max(o.elected_ns) FROM office o WHERE o.leader = l.leader AND o.elected_ns <= l.at_ns) AS elected_ns
   FROM loss l
 ),
-regained AS MATERIALIZED ( -- the same leader, without an election: whether it had anything to commit, and when it committed next
+regained AS MATERIALIZED ( -- the same leader regained its quorum: whether it had anything to commit, and when it next committed
   SELECT s.*, (
     SELECT p.last FROM proposal p WHERE p.source = s.leader AND p.at_ns BETWEEN s.elected_ns AND s.back_ns ORDER BY p.at_ns DESC, p.seq DESC LIMIT 1
   ) > coalesce((
@@ -29,7 +29,7 @@ period AS (
     iif(is_to_commit, NULL, iif(first_commit_ms IS NULL, 'election', 'commit')), number
   FROM elected WHERE number > 1
 ),
-ranked AS ( -- of periods with the same start the last counts, and a loss before a new leader's first commit belongs to its election
+ranked AS ( -- keep the last of several periods with the same start; a loss before a new leader's first commit belongs to its election
   SELECT *, row_number() OVER (PARTITION BY from_ns ORDER BY election DESC NULLS FIRST) AS place,
     max(iif(election IS NULL, NULL, to_ns)) OVER (ORDER BY from_ns GROUPS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS election_to_ns
   FROM period

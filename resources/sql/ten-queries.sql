@@ -1,16 +1,16 @@
--- How the run went:
+-- A summary of the run:
 SELECT title, status, status_reason, printf('%.1f s', duration_ns / 1e9) AS lasted, events, messages, operations, gaps FROM run;
 
--- Who led, from when on, how long the others took to notice and to elect, and how long nothing was acknowledged:
+-- Each leader, with its election time, detection time, campaign time and client downtime:
 SELECT number, term, leader, printf('%.3f', elected_ns / 1e9) AS elected_s, round(detection_ms, 1) AS detection_ms,
   round(campaign_ms, 1) AS campaign_ms, round(downtime_ms, 1) AS downtime_ms, split_votes
 FROM election ORDER BY number;
 
--- How long each node was what:
+-- How long each node spent in each status and role:
 SELECT node, lane.status, role, count(*) AS times, round(sum(coalesce(to_ns, duration_ns) - from_ns) / 1e9, 3) AS seconds
 FROM lane, run GROUP BY node, lane.status, role ORDER BY node, seconds DESC;
 
--- What became of the messages:
+-- Message counts and delivery times by type:
 SELECT type, count(*) AS sent, count(*) FILTER (WHERE fate = 'delivered') AS delivered,
   count(*) FILTER (WHERE fate IN ('dropped', 'lost')) AS lost,
   round(avg(delivered_ns - sent_ns) / 1e6, 3) AS mean_ms, round(max(delivered_ns - sent_ns) / 1e6, 3) AS longest_ms
@@ -27,21 +27,21 @@ SELECT id, call, op_key, outcome, attempts, node, printf('%.3f', invoked_ns / 1e
   round((completed_ns - invoked_ns) / 1e6, 1) AS took_ms, error
 FROM operation WHERE completed_ns IS NOT NULL ORDER BY completed_ns - invoked_ns DESC LIMIT 20;
 
--- Operations second by second:
+-- Operations per second:
 SELECT slot AS second, invoked, acknowledged, failed, unknown, round(max_ns / 1e6, 1) AS longest_ms
 FROM operation_density WHERE slot_ns = 1000000000 ORDER BY slot;
 
--- How long each node waited for its disk:
+-- Disk write times per node:
 SELECT source AS node, count(*) AS writes, round(avg(json_extract(body, '$.tookNs')) / 1e6, 3) AS mean_ms,
   round(max(json_extract(body, '$.tookNs')) / 1e6, 3) AS longest_ms
 FROM event WHERE kind = 'persist-completed' GROUP BY source ORDER BY source;
 
--- Which entries stood in which log when the newest fault began:
+-- The entries in each log when the latest fault started:
 WITH fault_at AS MATERIALIZED (SELECT max(from_ns) AS at_ns FROM fault)
 SELECT term, min(first) AS first, max(last) AS last, node FROM entry, fault_at
 WHERE from_ns <= at_ns AND (to_ns IS NULL OR to_ns > at_ns) GROUP BY node, term ORDER BY term, node;
 
--- What led to the newest leader's taking office, step by step backwards:
+-- The causal chain of the latest election, newest event first:
 WITH RECURSIVE chain AS (
   SELECT 0 AS back, event AS id FROM (SELECT event FROM election ORDER BY number DESC LIMIT 1)
   UNION ALL

@@ -1,5 +1,6 @@
--- Temporary tables: which leader could commit after each change, and when one was lost. The other two files read them.
--- Every lookup uses an index, so the time grows linearly with the run.
+-- Builds temporary tables of which leader could commit after each change, and when a leader was lost.
+-- `elections.sql` and `leaderless.sql` read them. Every lookup uses an index, so the time is linear in the
+-- run's length.
 
 -- The events that can change who can commit, numbered in trace order. Two lines apply only to traces from before version 6.
 CREATE TEMP TABLE change (pos INTEGER PRIMARY KEY, at_ns INTEGER, source TEXT, incarnation INTEGER, seq INTEGER, kind TEXT, body TEXT);
@@ -8,11 +9,11 @@ SELECT * FROM (
   SELECT at_ns, source, incarnation, seq, kind, body FROM event
   WHERE kind IN ('node-started', 'node-stopped', 'process-exited', 'process-paused', 'process-resumed', 'role', 'term', 'configuration',
     'fault-started', 'fault-ended', 'fault-applied', 'fault-lifted', 'release')
-  UNION ALL SELECT lifted_ns, 'lab', 0, 0, 'fault-ended', json_object('fault', id) FROM fault -- older: the inferred end of a fault
+  UNION ALL SELECT lifted_ns, 'lab', 0, 0, 'fault-ended', json_object('fault', id) FROM fault -- older traces: the inferred end of a fault
   WHERE lifted_ns IS NOT NULL AND applied_ns IS NULL
 )
 ORDER BY at_ns,
-  iif((SELECT body ->> '$.simulated' FROM event WHERE kind = 'run-started') IS NULL, 0, -- older: the lab reacted within the same nanosecond
+  iif((SELECT body ->> '$.simulated' FROM event WHERE kind = 'run-started') IS NULL, 0, -- older traces: the lab reacted within the same nanosecond
     CASE WHEN kind = 'node-started' THEN 2 WHEN source = 'lab' THEN 1 ELSE 0 END),
   source, incarnation, seq;
 CREATE INDEX temp.change_by_kind ON change (kind, source, pos);
@@ -52,7 +53,7 @@ WITH ended AS (
   SELECT source AS node, pos, 1 AS is_graceful FROM change WHERE kind = 'node-stopped'
   UNION ALL SELECT body ->> '$.node', pos, body ->> '$.reason' = 'stopped' FROM change WHERE kind = 'process-exited'
 ),
-down AS ( -- a graceful shutdown counts only if a fault asked for it; otherwise the run is ending
+down AS ( -- a graceful shutdown counts only if a fault caused it; otherwise the run is ending
   SELECT node, pos FROM ended e WHERE NOT is_graceful
     OR (SELECT value FROM known WHERE what = 'stopping' AND subject = e.node AND pos <= e.pos ORDER BY pos DESC LIMIT 1)
   UNION ALL SELECT target.value, pos FROM change, json_each(body, '$.targets') AS target
@@ -73,7 +74,7 @@ UNION ALL SELECT 'configuration', source, pos, body ->> '$.configuration' FROM c
 UNION ALL SELECT 'term won', '', pos, max(body ->> '$.term') OVER (ORDER BY pos) FROM change WHERE kind = 'role' AND body ->> '$.to' = 'leader'
 UNION ALL SELECT what, link, pos, sum(step) OVER (PARTITION BY what, link ORDER BY pos) FROM cut_change;
 
--- Each period in which a node held the role of leader.
+-- Each period in which a node was leader.
 CREATE TEMP TABLE office AS
 SELECT o.leader, o.pos, coalesce(o.to_pos, 9e15) AS to_pos, c.incarnation, c.seq, c.at_ns AS elected_ns, c.body ->> '$.term' AS term,
   coalesce(t.at_ns, 9e15) AS left_ns, t.seq AS left_seq
@@ -119,7 +120,8 @@ SELECT pos, at_ns, leader, back_pos, back_ns, next_ns FROM (
 ) WHERE leader IS NOT NULL;
 CREATE INDEX temp.loss_by_pos ON loss (pos);
 
--- Commits after a loss, on replies that were already in flight. They count until a node is resumed, a fault ends or a message is released.
+-- Commits after a loss, caused by replies already in flight. They count until a node resumes, a fault ends or
+-- a message is released.
 CREATE TEMP TABLE late AS
 SELECT l.pos, c.at_ns FROM (
   SELECT pos, at_ns, coalesce((

@@ -1,6 +1,6 @@
 /**
- * The contract between a window and the lab. Every call names its run; the lab has no "current" trace. The same
- * contract travels over Electron's IPC and over a WebSocket. No SQL and no paths come from the window.
+ * The API between the UI and the lab, used over both Electron IPC and WebSocket. Every call names its run,
+ * because the lab has no "current" trace. The UI never sends SQL or file paths.
  */
 import type { CheckProgress, TraceCheck } from '../checks/model/verdict.ts';
 import type { ListedClaim } from '../experiments/model/claim.ts';
@@ -27,7 +27,7 @@ import type { CourseShown, ExerciseAttempt, ExerciseNote } from './exercise-show
 /** UUIDv7. */
 export type RunId = string;
 
-/** Whether this host can do a thing, and if not why, in one sentence. */
+/** Whether the host supports a feature, with the reason if it does not. */
 export interface Capability {
   available: boolean;
   reason?: string;
@@ -39,9 +39,9 @@ export interface Capabilities {
   version: string;
   /** Pausing a node with SIGSTOP. */
   pause: Capability;
-  /** A native open dialog; without it the window uploads the file. */
+  /** A native file dialog. Without one, the UI uploads the file. */
   openDialog: Capability;
-  /** Reports as PDF; as HTML they can be had everywhere. */
+  /** Saving reports as PDF. HTML is always available. */
   pdf: Capability;
   limits: { nodesMin: number; nodesMax: number; clientsMax: number; uploadBytesMax: number };
   dataFolder: string;
@@ -50,7 +50,10 @@ export interface Capabilities {
 export interface RunSummary {
   runId: RunId;
   title: string;
-  /** live: its cluster runs now; others as the trace says; refused: the file cannot be opened, see `error`. */
+  /**
+   * `live` if the cluster is running, `refused` if the file cannot be opened (see `error`), and otherwise the
+   * trace's status.
+   */
   status: 'live' | TraceStatus | 'refused';
   startedAt: string;
   durationNs: number;
@@ -62,36 +65,36 @@ export interface RunSummary {
   elections: number;
   fileBytes: number;
   error: string | null;
-  /** How often rules were found broken; absent while it runs. */
+  /** The number of rule violations found. Absent while the run is live. */
   findings?: number;
-  /** The run that this one was forked from, and at which moment of it. */
+  /** The run and time that this run was forked from. */
   forkedFrom?: ForkedFrom;
-  /** Absent unless a scenario was run here and is over. */
+  /** Present if a scenario was run on this machine and has finished. */
   verdict?: ScenarioVerdict;
-  /** How far the check of a foreign trace is; the trace can be used meanwhile. */
+  /** The verification status of an external trace, which can be used while it is being verified. */
   verification?: Verification;
 }
 
-/** Whether a run was as its scenario expects, as `lab run` says it. */
+/** Whether a run met its scenario's expectations, as `quorum-lab run` reports it. */
 export interface ScenarioVerdict {
   ok: boolean;
-  /** In a sentence or two. */
+  /** A summary in one or two sentences. */
   text: string;
-  /** The expectation that was the first not to be met, and when that was seen. */
+  /** The first expectation that failed, and when. */
   firstUnmet?: { text: string; atNs: number };
-  /** The mistake that was planted in the nodes, a sentence. */
+  /** A description of the bug that was planted in the nodes. */
   planted?: string;
 }
 
-/** Whether a trace from elsewhere is sound: read through once, by a process of its own. */
+/** The status of verifying an external trace, which a separate process reads once in full. */
 export type Verification =
   | { state: 'waiting' }
   | { state: 'verifying'; share: number; bytes: number; ofBytes: number }
   | { state: 'sound' }
-  /** What is shown may be incomplete; the text says what is wrong. */
+  /** The displayed data may be incomplete. `text` describes the damage. */
   | { state: 'damaged'; text: string };
 
-/** A trace from elsewhere that is being copied into the data root. */
+/** An external trace that is being copied into the data folder. */
 export interface IncomingTrace {
   name: string;
   bytes: number;
@@ -111,7 +114,7 @@ export interface ProfileSummary extends Timers {
 
 export interface ScenarioSummary {
   name: string;
-  /** The heading under which it stands among others. */
+  /** The heading that the scenario is listed under. */
   group: string;
   title: string;
   description: string;
@@ -119,51 +122,56 @@ export interface ScenarioSummary {
   profile: string;
 }
 
-/** What holds for the recording of any run of processes. */
+/** Recording options for any run on real processes. */
 export interface RecordingAsked {
-  /** The run ends in order once its trace is so large; without it only when the disk is nearly full. */
+  /**
+   * Stops the run gracefully when its trace reaches this size. By default, it stops only when the disk is
+   * nearly full.
+   */
   traceBytesMax?: number;
 }
 
 export interface NewRun extends RecordingAsked {
   nodes: number;
-  /** Raft unless said. */
+  /** Defaults to Raft. */
   protocol?: ProtocolId;
   profile: string;
-  /** Instead of the profile's. */
+  /** Overrides the profile's timers. */
   options?: Partial<Timers>;
   title?: string;
   seed?: number;
-  /** Workload clients from the start. */
+  /** The initial number of workload clients. */
   clients?: number;
 }
 
-/** How a run goes on from a moment of another one. What is left out is as it was. */
+/** A request to fork a run at a point in time. Omitted settings keep their original values. */
 export interface ForkAsked extends RecordingAsked {
   runId: RunId;
   atNs: number;
   options?: Partial<Timers> & { preVote?: boolean; checkQuorum?: boolean };
-  /** Seed of everything random after the moment. */
+  /** The seed for all random choices after the fork point. */
   seed?: number;
-  /** Actions that a simulated run had planned after the moment happen as well. */
+  /** Whether to keep the actions that a simulated run had planned after the fork point. */
   keepFaults?: boolean;
-  /** How many clients write in a fork of processes. */
+  /** The number of workload clients in a fork on real processes. */
   clients?: number;
 }
 
 export interface ForkAnswer {
   runId: RunId;
-  /** Its cluster runs now; otherwise it was simulated to its end. */
+  /** True if the new cluster is running, and false if the fork was simulated to its end. */
   live: boolean;
-  /** What was found to be the same in both runs, in one sentence. */
+  /** A sentence that states what was verified to be identical in both runs. */
   same: string;
-  /** What was there at the moment and is not in the new run, a sentence each. */
+  /** One sentence for each part of the original state that could not be restored. */
   notRestored: string[];
   /** Why a simulated run was restored on real processes instead of replayed. */
   replayMismatch?: string;
 }
 
-/** A run once more, with something else. What is left out is as it was. */
+/**
+ * A request to run a recorded run again with different settings. Omitted settings keep their original values.
+ */
 export interface AgainAsked extends RecordingAsked {
   runId: RunId;
   protocol?: ProtocolId;
@@ -171,15 +179,15 @@ export interface AgainAsked extends RecordingAsked {
   seed?: number;
 }
 
-/** The run that would begin. */
+/** A preview of the run that a rerun would start. */
 export interface AgainPlan {
   protocol: ProtocolId;
   profile: string;
   seed: number;
   nodes: number;
-  /** The run is simulated to its end at once; otherwise a cluster runs. */
+  /** True if the run would be simulated to its end instead of starting a cluster. */
   simulated: boolean;
-  /** A sentence for each thing that the new run cannot take from the first. */
+  /** One sentence for each setting that the new run cannot take over from the original. */
   notes: readonly string[];
 }
 
@@ -189,48 +197,50 @@ export interface AgainAnswer {
   notes: readonly string[];
 }
 
-/** A run that has begun. */
+/** A run that has started. */
 export interface StartedRun {
   runId: RunId;
-  /** Which options of its profile were left out, because its protocol does not have them, in a sentence. */
+  /**
+   * A sentence that lists the profile options that were ignored because the protocol does not support them.
+   */
   leftOut?: string;
 }
 
-/** A `BookmarkRow` without the fields that say nothing. */
+/** A bookmark to create: a `BookmarkRow` without its generated or empty fields. */
 export interface NewBookmark {
   atNs: number;
   /** The selected event or message. */
   event?: string;
   title: string;
   note: string;
-  /** The stretch of the run that is shown. */
+  /** The start of the visible time range. */
   fromNs?: number;
   toNs?: number;
 }
 
-/** A trace on its way out or a file on its way in. */
+/** An export or import in progress. */
 export interface Transfer {
   id: number;
   kind: 'export' | 'import';
-  /** What the file is called. */
+  /** The file name. */
   name: string;
   phase: 'reading' | 'recording' | 'writing';
-  /** From 0 to 1. */
+  /** The progress, from 0 to 1. */
   share: number;
 }
 
 export interface ExportAnswer {
-  /** What the file is called. */
+  /** The file name. */
   name: string;
   bytes: number;
   events: number;
-  /** Where a browser fetches it, once; null where the host has put it where the user said. */
+  /** A single-use download URL, or null if the host saved the file where the user chose. */
   download: string | null;
-  /** By this name `showExport` knows the file; null where the host cannot show it in its folder. */
+  /** The handle to pass to `showExport`, or null if the host cannot reveal files. */
   shownAs: string | null;
 }
 
-/** How far the check of a trace has come, and once it is through what it says. */
+/** The progress of checking a trace, with the result once it is finished. */
 export interface CheckSnapshot extends CheckProgress {
   check: TraceCheck | null;
 }
@@ -238,131 +248,160 @@ export interface CheckSnapshot extends CheckProgress {
 export interface HelpPageSummary {
   name: string;
   title: string;
-  /** The task that it helps with, such as `Start`. */
+  /** The group that the page is listed under, such as `Start`. */
   group: string;
 }
 
-/** Method -> parameters and answer. */
+/** Maps each API method to its parameters and result. */
 export interface LabMethods {
   capabilities: { params: object; answer: Capabilities };
   listRuns: { params: object; answer: { runs: RunSummary[] } };
   listProfiles: { params: object; answer: { profiles: ProfileSummary[] } };
   listScenarios: { params: object; answer: { scenarios: ScenarioSummary[] } };
   startRun: { params: NewRun; answer: StartedRun };
-  /** Runs a shipped scenario as a live run; `stopAtFinding`: the cluster is frozen as soon as something is found. */
+  /**
+   * Starts a bundled scenario as a live run. With `stopAtFinding`, the cluster is frozen at the first
+   * finding.
+   */
   startScenario: {
     params: { name: string; stopAtFinding?: boolean } & RecordingAsked;
     answer: StartedRun;
   };
   /**
-   * The same of a scenario of one's own. Rejects with file, line and column where it is none. `file`: what it is called, without its folder.
+   * Starts a user's own scenario. `file` is its name without a folder. If it is invalid, the error gives the
+   * line and column.
    */
   startOwnScenario: {
     params: { file: string; text: string; stopAtFinding?: boolean } & RecordingAsked;
     answer: StartedRun;
   };
-  /** In the order of the course. */
+  /** Lists the exercises in course order. */
   listExercises: { params: object; answer: CourseShown };
-  /** Takes a pack, or a single exercise, in the place of the lab's course. Rejects with line and column. */
+  /**
+   * Replaces the built-in course with an exercise pack or a single exercise. If it is invalid, the error
+   * gives the line and column.
+   */
   openCourse: { params: { file: string; text: string }; answer: CourseShown };
-  /** Back to the lab's own. */
+  /** Returns to the built-in course. */
   closeCourse: { params: object; answer: CourseShown };
-  /** The file that is handed in, under a name or without one. */
+  /** Returns the results file for the student to submit. `name` may be empty. */
   handInResults: { params: { name: string }; answer: { file: string; text: string } };
-  /** The text of a results file that was handed in. Rejects with line and column. */
+  /** Parses a submitted results file. If it is invalid, the error gives the line and column. */
   readResults: { params: { file: string; text: string }; answer: { student: Student } };
-  /** For whoever sits here next: results and recorded attempts go to the trash folder. */
+  /**
+   * Resets the machine for the next student by moving the results and recorded attempts to the trash folder.
+   */
   nextGroup: { params: object; answer: CourseShown };
-  /** Prepares a cluster and hands it over; or, with `shown`, does the exercise for who watches. */
+  /** Sets up an exercise's cluster for the student. With `shown`, the lab demonstrates the solution. */
   startExercise: { params: { name: string; shown?: boolean } & RecordingAsked; answer: StartedRun };
-  /** How far an attempt has come, live or saved; null for a run that is none. Of a live one the last moments are left out. */
+  /**
+   * Returns the progress of a live or saved attempt, or null if the run is not an exercise. For a live run,
+   * the most recent events are not graded yet.
+   */
   exerciseAttempt: { params: { runId: RunId }; answer: { attempt: ExerciseAttempt | null } };
-  /** Notes it in the recording, which is graded by it. */
+  /** Records a student's action in the trace, where the grader reads it. */
   noteInExercise: { params: { runId: RunId; note: ExerciseNote }; answer: object };
-  /** Does what a button of the exercise says. Answers when that is under way; rejects with a sentence where it cannot be done. */
+  /**
+   * Performs the action of an exercise button. Returns once the action has started, and rejects if it is not
+   * possible.
+   */
   pressOffer: { params: { runId: RunId; offer: string }; answer: object };
-  /** Goes on from a moment of a run, which is stopped first if it is live. A run of processes gives a live one, a simulated run a saved one. */
+  /**
+   * Forks a run at a point in time, stopping it first if it is live. A run on real processes gives a live
+   * fork, and a simulated run gives a saved one.
+   */
   forkRun: { params: ForkAsked; answer: ForkAnswer };
-  /** The plan of running it again. Rejects with a sentence where the other protocol cannot do what was done. */
+  /** Previews a rerun. Rejects if the new protocol does not support something that the original run did. */
   planAgain: { params: Omit<AgainAsked, 'traceBytesMax'>; answer: AgainPlan };
-  /** Does it; the first run is stopped if it is live. */
+  /** Starts a rerun, stopping the original run if it is live. */
   runAgain: { params: AgainAsked; answer: AgainAnswer };
-  /** Ends the simulation that repeats this run; nothing of it is left, and its `runAgain` rejects. */
+  /** Cancels a simulated rerun of this run and removes its files. The pending `runAgain` call rejects. */
   cancelAgain: { params: { runId: RunId }; answer: object };
-  /** What was done to the run, live or saved, as the text of a scenario file that does it again; `name` is one for the file. */
+  /** Returns a scenario that repeats the commands of a live or saved run. `name` is a suggested file name. */
   scenarioOfRun: { params: { runId: RunId }; answer: { text: string; name: string } };
-  /** Stops the cluster and closes the trace; answers when it is complete. */
+  /** Stops the cluster and closes the trace. Returns when the trace is complete. */
   stopRun: { params: { runId: RunId }; answer: RunSummary };
   renameRun: { params: { runId: RunId; title: string }; answer: RunSummary };
-  /** Moves the trace to the data root's trash folder. */
+  /** Moves the trace to the trash in the data folder. */
   deleteRun: { params: { runId: RunId }; answer: object };
-  /** The host's open dialog; null where the user cancelled. */
+  /** Shows the host's file dialog and opens the chosen files. Returns null if the user cancelled. */
   openTraceDialog: { params: object; answer: { runId: RunId } | null };
-  /** The recorded leader crash that comes with the lab. However often it is opened, there is one copy of it. */
+  /** Opens the bundled recording of a leader crash. Opening it again reuses the same copy. */
   openSample: { params: object; answer: { runId: RunId } };
-  /** In another format, to where the user says; null where the user cancelled. `table` is for CSV. */
+  /**
+   * Exports a trace to a location that the user chooses. Returns null if the user cancelled. `table` applies
+   * to CSV.
+   */
   exportTrace: {
     params: { runId: RunId; format: ExportFormat; table?: ExportTable; redact: boolean };
     answer: ExportAnswer | null;
   };
-  /** Opens the folder that an exported file lies in. Rejects when it is there no more. */
+  /** Reveals an exported file in its folder. Rejects if the file no longer exists. */
   showExport: { params: { shownAs: string }; answer: object };
   cancelTransfer: { params: { id: number }; answer: object };
   execute: { params: { runId: RunId; command: Command }; answer: CommandResult };
-  /** Every question to a trace, live or saved. */
+  /** Runs any query on a live or saved trace. */
   query: {
     params: { runId: RunId; query: QueryName; params: object };
     answer: unknown;
   };
-  /** Bookmarks stand in the trace file itself, of a live run and of a saved trace alike. Asked for with the query `bookmarks`. */
+  /** Adds a bookmark to a live or saved trace file. Use the `bookmarks` query to list them. */
   addBookmark: { params: { runId: RunId; bookmark: NewBookmark }; answer: BookmarkRow };
   changeBookmark: { params: { runId: RunId; id: string; title: string; note: string }; answer: object };
   removeBookmark: { params: { runId: RunId; id: string }; answer: object };
-  /** The lab's own ones first, then those of the user. */
+  /** Lists the bundled experiments, followed by the user's. */
   listExperiments: { params: object; answer: { experiments: ExperimentSummary[] } };
   /**
-   * Keeps an experiment of one's own, in the place of an earlier one from a file of the same name. Rejects with file, line and column where it
-   * is none. `file`: what it is called, without its folder.
+   * Saves a user's experiment, replacing any with the same file name. `file` is its name without a folder. If
+   * it is invalid, the error gives the line and column.
    */
   addExperiment: { params: { file: string; text: string }; answer: { experiment: ExperimentSummary } };
-  /** Makes an experiment of one's own that compares ranges of election timeouts, and keeps it. */
+  /** Creates and saves an experiment that compares ranges of election timeouts. */
   compareTimeouts: { params: { ranges: TimeoutRange[] }; answer: { experiment: ExperimentSummary } };
-  /** Forgets one of one's own; its results stay. */
+  /** Removes a user's experiment but keeps its results. */
   removeExperiment: { params: { name: string }; answer: object };
-  /** Curves that others have published, to lay one's own over. */
+  /** Lists the published curves that can be overlaid on results. */
   listPublished: { params: object; answer: { published: PublishedCurves[] } };
-  /** Runs an experiment in a process of its own, one at a time; `trials` at each point. Where the very same was interrupted it goes on. */
+  /**
+   * Runs an experiment in a separate process, with `trials` trials per configuration. Only one can run at a
+   * time. An identical interrupted run is resumed.
+   */
   startExperiment: {
     params: { name: string; engine: TrialEngine; trials: number };
     answer: { resultsId: ResultsId };
   };
-  /** Goes on with what was interrupted. */
+  /** Resumes an interrupted experiment. */
   resumeExperiment: { params: { resultsId: ResultsId }; answer: object };
-  /** Ends the one that runs; what is done stays done. */
+  /** Stops the running experiment and keeps its completed trials. */
   stopExperiment: { params: object; answer: object };
-  /** What came out, as far as it has come. `reference`: the point that the others are compared with; the first one, if absent. */
+  /**
+   * Returns an experiment's results so far. `reference` is the configuration that the others are compared
+   * with (default: the first).
+   */
   experimentOutcome: {
     params: { resultsId: ResultsId; reference?: number | undefined };
     answer: ResultsOutcome;
   };
-  /** The values of some measures, trial by trial. */
+  /** Returns the per-trial values of the given measures. */
   experimentTrials: {
     params: { resultsId: ResultsId; measures: string[] };
     answer: { points: PointTrials[] };
   };
-  /** What the source document claims, with the newest verdicts. */
+  /** Lists the article's claims with their latest verdicts. */
   listClaims: { params: object; answer: { claims: ListedClaim[] } };
-  /** Puts claims to the test, by their ids; none: all. Runs as an experiment does, in the simulation as far as that can be. Goes on where the same was interrupted. */
+  /**
+   * Tests the claims with the given ids, or all claims if the list is empty. It runs like an experiment, in
+   * the simulation where possible, and resumes an identical interrupted run.
+   */
   measureClaims: { params: { claims: string[] }; answer: object };
-  /** Opens one of the traces kept of a claim's trials, by its place among them. */
+  /** Opens one of the traces saved from a claim's trials, by index. */
   openClaimTrace: { params: { claim: string; trace: number }; answer: { runId: RunId } };
-  /** Opens the trace of a trial. A simulated one that left none is repeated, and comes to the same. */
+  /** Opens a trial's trace. A simulated trial without a saved trace is rerun, with the same result. */
   openTrial: { params: { resultsId: ResultsId; point: number; trial: number }; answer: { runId: RunId } };
-  /** The documentation pages, Markdown. */
-  /** The settings that a window kept last, as it wrote them; null before the first time. */
+  /** Returns the settings that the UI last saved, or null if there are none. */
   settings: { params: object; answer: { text: string | null } };
   keepSettings: { params: { text: string }; answer: object };
-  /** In the order in which people need them. */
+  /** Lists the help pages in reading order. */
   listHelp: { params: object; answer: { pages: HelpPageSummary[] } };
   help: { params: { name: string }; answer: { markdown: string } };
 }
@@ -370,22 +409,29 @@ export type MethodName = keyof LabMethods;
 export type MethodParams<M extends MethodName> = LabMethods[M]['params'];
 export type MethodAnswer<M extends MethodName> = LabMethods[M]['answer'];
 
-/** Stream -> parameters and snapshot. Latest wins; at most 30 a second; the next only after the last was acknowledged. */
+/**
+ * Maps each stream to its parameters and snapshot type. Only the latest snapshot is sent, at most 30 times
+ * per second, and only after the previous one was acknowledged.
+ */
 export interface LabStreams {
   live: { params: { runId: RunId }; snapshot: LiveSnapshot };
-  /** The list of runs whenever it changes. */
+  /** The list of runs, sent whenever it changes. */
   runs: { params: object; snapshot: { runs: RunSummary[]; incoming?: IncomingTrace[] } };
-  /** Exports and imports under way. */
+  /** The exports and imports in progress. */
   transfers: { params: object; snapshot: { transfers: Transfer[] } };
-  /** Results of experiments, the newest first, and the one that this lab runs; `error`: why the last one came to an early end. */
+  /**
+   * Experiment results, newest first, and the running experiment. `error` is why the last one ended early.
+   */
   experiments: {
     params: object;
     snapshot: { results: ResultsSummary[]; running: RunningExperiment | null; error: string | null };
   };
   /**
-   * Checks every rule over a saved trace, or over what a live run has recorded so far, and whether its clients saw one copy of the data. The
-   * check ends with its last subscription; what it says is kept as long as the trace is unchanged. Ends with the reason when it fails.
-   * `initial`: the value that was there from the beginning, of a history that was imported; as EDN or as bare text.
+   * Checks all rules and linearizability on a saved trace, or on what a live run has recorded so far. The
+   * check stops when its last subscriber leaves, and its result is cached until the trace changes. If it
+   * fails, the stream ends with the reason.
+   *
+   * `initial` is the initial value for an imported history, as EDN or plain text.
    */
   checkRun: { params: { runId: RunId; initial?: string }; snapshot: CheckSnapshot };
 }

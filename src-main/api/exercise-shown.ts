@@ -1,4 +1,4 @@
-/** Exercises as the window shows them. */
+/** The exercise types that the API sends to the UI. */
 import type { Graded, OfferAnswer } from '../exercises/model/graded.ts';
 import type { Note } from '../trace/model/commands.ts';
 
@@ -7,57 +7,57 @@ export interface ExerciseSummary {
   title: string;
   group: string;
   minutes: number;
-  /** The idea that it teaches, in a sentence. It tells the answers. */
+  /** The idea that the exercise teaches, in one sentence. It gives away the answers. */
   goal: string;
-  /** By somebody on this machine. */
+  /** True if a student has solved the exercise on this machine. */
   solved: boolean;
 }
 
-/** The exercises that are offered, and whose results these are. */
+/** The available exercises, and the student whose results are shown. */
 export interface CourseShown {
   title: string;
-  /** The lab's own, and not a pack that was handed out. */
+  /** True for the built-in course, and false for an exercise pack. */
   isOwn: boolean;
   minutes: number | null;
-  /** So long after its beginning the lab may show an exercise. */
+  /** How long after an exercise starts the student may ask for a demonstration. */
   showAfterMs: number;
-  /** Why the pack that was in use cannot be read any more. */
+  /** Why the previously opened pack can no longer be read. */
   problem: string | null;
   exercises: ExerciseSummary[];
-  /** A code instead of a name. */
+  /** A code that identifies the student without a name. */
   seat: string;
-  /** Empty unless somebody typed one. */
+  /** The student's name, or an empty string if none was entered. */
   name: string;
 }
 
-/** Put on record by the person who does an exercise. */
+/** An action of the student that is recorded in the trace. */
 export type ExerciseNote =
   | Extract<Note, { kind: 'answer' | 'hint' | 'stuck' }>
   | { kind: 'point'; event: string };
 
-/** An exercise as its panel shows it, and how far the attempt has come. */
+/** An exercise and the progress of an attempt, as shown in the exercise panel. */
 export interface ExerciseAttempt extends ExerciseSummary {
-  /** Asked while `graded` says that it waits for an answer. */
+  /** The question to show while `graded` is waiting for an answer. */
   question: { id: string; ask: string; choices: string[] } | null;
-  /** The logs are what there is to see. */
+  /** True if the exercise is about the nodes' logs, so they should be shown. */
   logs: boolean;
-  /** An event is to be pointed at. */
+  /** True if the student must submit an event. */
   asksForEvent: boolean;
-  /** Buttons for what would have to be typed; some are for the bonus alone. */
+  /** Buttons for commands that would otherwise have to be typed. Some are only for the bonus task. */
   offers: {
     name: string;
     label: string;
     isBonus: boolean;
     isNow: boolean;
-    /** The answer to the last press. */
+    /** The result of the last click. */
     answer: OfferAnswer | null;
   }[];
-  /** Where to look; what to do; which clicks. */
+  /** Increasingly specific hints: where to look, what to do, and what to click. */
   hints: string[];
-  /** For who has solved it. */
+  /** The explanation to show once the exercise is solved. */
   explain: string;
   source: string;
   graded: Graded;
-  /** How long ago the cluster was handed over. */
+  /** The time since the student took control of the cluster. */
   sinceMs: number;
 }

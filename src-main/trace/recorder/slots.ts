@@ -1,23 +1,24 @@
-/** Gathers values by slots of time at several widths, and writes what changed. */
+/** Aggregates values into time slots of several widths, and writes the slots that changed. */
 import type { Nanoseconds } from '../model/events.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
 
-/** A table with a row a slot: `(slot_ns, slot, …columns)`. */
+/** Describes a table with one row per time slot: `(slot_ns, slot, …columns)`. */
 export interface SlotKind<V> {
   readonly table: string;
   readonly columns: readonly string[];
   readonly widthsNs: readonly number[];
   empty(): V;
-  /** Adds what happened in a part of the slot to what is known of it. */
+  /** Merges `part` into `into`. */
   add(into: V, part: V): void;
-  /** Values of the columns, and back. */
+  /** Converts a value to its columns. `load` does the reverse. */
   store(value: V): unknown[];
   load(row: unknown[]): V;
 }
 
 /**
- * What was gathered since the last flush stands in memory at the finest width; a flush adds it to the rows, each width from the one
- * before. Order does not matter, so late events need nothing special.
+ * Keeps the values added since the last flush in memory, at the finest width. A flush merges them into the
+ * stored rows, deriving each width from the previous one. Order does not matter, so late events need no
+ * special handling.
  */
 export class Slots<V> {
   readonly #kind: SlotKind<V>;
@@ -25,7 +26,7 @@ export class Slots<V> {
   readonly #read: SqliteStatement;
   readonly #write: SqliteStatement;
   #gathered = new Map<number, V>();
-  /** Up to which slot of each width there may be rows. */
+  /** The highest slot of each width that may have a stored row. */
   readonly #written: number[];
 
   constructor(database: SqliteDatabase, kind: SlotKind<V>) {
@@ -43,7 +44,7 @@ export class Slots<V> {
     this.#written = widthsNs.map((widthNs) => (newest.get(widthNs) as number | null) ?? -1);
   }
 
-  /** What to change for something that happened at `atNs`. */
+  /** Returns the value to update for an event at `atNs`. */
   at(atNs: Nanoseconds): V {
     const slot = Math.floor(atNs / this.#finestNs);
     let value = this.#gathered.get(slot);
@@ -78,7 +79,7 @@ export class Slots<V> {
     return wide;
   }
 
-  /** The parts stay as they are: the next width is made from them. */
+  /** Writes the slots of one width. It must not modify `gathered`, from which the next width is derived. */
   #writeLevel(level: number, widthNs: number, gathered: Map<number, V>): void {
     const writtenTo = this.#written[level] ?? -1;
     let newest = writtenTo;

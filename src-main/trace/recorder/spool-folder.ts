@@ -1,4 +1,4 @@
-/** Tails every spool of a run and hands out its events in order of time. */
+/** Tails every spool of a run and returns their events in time order. */
 import { readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Nanoseconds } from '../model/events.ts';
@@ -6,19 +6,19 @@ import { spoolFileName } from '../trace-messages.ts';
 import { SpoolReader, spoolOwner } from '../spool/reader.ts';
 import type { SpooledEvent, SpoolPosition } from '../spool/reader.ts';
 
-/** One source's file and what has been read of it but not handed out. */
+/** One spool file, with the events that have been read but not yet returned. */
 interface Stream {
   file: string;
   reader: SpoolReader;
   queue: SpooledEvent[];
-  /** Position in `queue` of the next event to hand out. */
+  /** The index in `queue` of the next event to return. */
   next: number;
-  /** Time of the newest event read. */
+  /** The time of the latest event read. */
   readNs: Nanoseconds;
   atEnd: boolean;
 }
 
-/** Where a file stands after the events handed out. */
+/** The position in a spool file after the events returned so far. */
 export interface SpoolProgress extends SpoolPosition {
   file: string;
   source: string;
@@ -26,14 +26,14 @@ export interface SpoolProgress extends SpoolPosition {
   atNs: Nanoseconds;
 }
 
-/** The end of a spool that is neither a whole frame nor one torn by its writer's death. */
+/** A spool that ends in corrupt data, as opposed to a complete frame or one torn by a crash. */
 export interface DamagedEnd {
   source: string;
   incarnation: number;
   nextSeq: number;
 }
 
-/** How far a source is read ahead of the events that were handed out. */
+/** How far to read a source ahead of the events that have been returned. */
 interface ReadAhead {
   /** A source with more queued events than this is not read. */
   readonly eventsMax: number;
@@ -42,21 +42,27 @@ interface ReadAhead {
 }
 
 const LIVE: ReadAhead = { eventsMax: 20_000, bytes: 1024 * 1024 };
-/** Events of small rounds are garbage before V8 promotes them, so the heap does not grow while a long run is read. */
+/**
+ * Read-ahead for a finished run. With small rounds, events become garbage before V8 promotes them, so the
+ * heap does not grow.
+ */
 const ENDED: ReadAhead = { eventsMax: 500, bytes: 256 * 1024 };
 
 /**
- * Events of different sources are merged by time. An effect is written after its cause, but its file may be looked at first;
- * so while the run lasts an event is handed out only when everything recorded up to its time must have been read: one round
- * of reading later. What still comes late (a process stopped between recording and writing) is handed out late.
+ * Merges the events of all sources by time. An effect is written after its cause, but its file may be read
+ * first. So during a run, an event is returned one round later, when all earlier events must have been read.
+ * An event that is written even later, because its process was paused, is returned out of order.
  */
 export class SpoolFolder {
   readonly #folder: string;
   readonly #positions: Map<string, SpoolPosition>;
   readonly #streams = new Map<string, Stream>();
-  /** The same by source, the incarnations in their order. */
+  /** The same streams grouped by source, in incarnation order. */
   readonly #sources = new Map<string, Stream[]>();
-  /** Files that were handed out whole and have others behind them, with the time of their newest event: a long run has thousands. */
+  /**
+   * Fully read files that have a successor, each with the time of its last event. They are closed because a
+   * long run has thousands.
+   */
   readonly #ended = new Map<string, Nanoseconds>();
   /** Deleted files that the folder may still list. Windows can list a file until every process has closed it. */
   #removed = new Set<string>();
@@ -75,24 +81,24 @@ export class SpoolFolder {
     return bytes;
   }
 
-  /** So many are open. */
+  /** The number of open files. */
   get files(): number {
     return this.#streams.size;
   }
 
-  /** Whatever had happened by then has been handed out, as far as it was written. */
+  /** All events written up to this time have been returned. */
   get reachedNs(): Nanoseconds {
     return this.#reachedNs;
   }
 
-  /** How long ago that happened which was handed out last, or could have been. */
+  /** How far `reachedNs` lags behind the present. */
   get behindNs(): Nanoseconds {
     return Math.max(0, this.#sinceOrigin(process.hrtime.bigint()) - this.#reachedNs);
   }
 
   /**
-   * One round of reading: the events that are ready, in order of (atNs, source, incarnation, seq). `all` hands out
-   * everything read: for a run whose sources have ended.
+   * Reads the spools once and returns the events that are ready, ordered by (atNs, source, incarnation, seq).
+   * Set `all` once every source has exited, so that nothing is held back.
    */
   round(all = false): { events: SpooledEvent[]; progress: SpoolProgress[]; caughtUp: boolean } {
     const started = process.hrtime.bigint();
@@ -115,7 +121,7 @@ export class SpoolFolder {
     return { events, progress, caughtUp };
   }
 
-  /** Spools whose last bytes are damaged. */
+  /** Returns the spools that end in corrupt data. */
   damagedEnds(): DamagedEnd[] {
     const ends: DamagedEnd[] = [];
     for (const { reader } of this.#streams.values()) {
@@ -126,8 +132,8 @@ export class SpoolFolder {
   }
 
   /**
-   * Deletes the files that were handed out whole and hold nothing newer than `beforeNs`; `first` is called before any of them goes. Who
-   * has one open reads on in it. One that cannot be deleted now is tried again the next time.
+   * Deletes the fully read files that contain nothing newer than `beforeNs`, calling `first` beforehand. A
+   * process that has one open can keep reading it. Failed deletions are retried next time.
    */
   removeRead(beforeNs: Nanoseconds, first: () => void = () => undefined): void {
     const read = [...this.#ended].filter(([, newestNs]) => newestNs < beforeNs);
@@ -138,7 +144,7 @@ export class SpoolFolder {
         this.#ended.delete(file);
         this.#removed.add(file);
       } catch {
-        // Another program holds it, as a virus scanner does on Windows.
+        // Another program has the file open, such as a virus scanner on Windows.
       }
     }
   }
@@ -149,7 +155,10 @@ export class SpoolFolder {
     this.#sources.clear();
   }
 
-  /** In the run's time; 0 until some spool has told when that began. */
+  /**
+   * Converts a monotonic clock value to run time. Returns 0 until a spool header has provided the run's
+   * start.
+   */
   #sinceOrigin(moment: bigint): Nanoseconds {
     if (this.#originNs === undefined) {
       for (const { reader } of this.#streams.values()) this.#originNs ??= reader.header?.originNs;
@@ -176,7 +185,10 @@ export class SpoolFolder {
     }
   }
 
-  /** Up to which event an earlier recorder read the parts before this one, which may be gone. */
+  /**
+   * Returns the sequence number at which an earlier recorder stopped in the preceding parts, which may have
+   * been deleted.
+   */
   #seqBefore({ source, incarnation, part }: SpoolReader): number {
     let seq = 1;
     for (let before = part - 1; before > 0 && seq === 1; before--)
@@ -185,8 +197,9 @@ export class SpoolFolder {
   }
 
   /**
-   * An incarnation is read once those before it are at their end and little of them waits: of a long run with thousands of restarts
-   * the beginnings of all would fill the memory. `readNs`: up to when the source is read.
+   * Reads a source's files in order. A later incarnation is read only when the earlier ones are almost
+   * drained, because buffering thousands of them would exhaust memory. `readNs` is the time up to which the
+   * source has been read.
    */
   #readSource(
     streams: Stream[],
@@ -206,13 +219,14 @@ export class SpoolFolder {
       if (after === undefined) break;
       const isPart = after.reader.incarnation === stream.reader.incarnation;
       if (isPart) after.reader.continueFrom(stream.reader.nextSeq);
-      // Damage at the end of an incarnation is told when the run is over; within one the next part tells what is missing.
+      // Damage at the end of an incarnation is reported when the run ends. Within an incarnation, the next
+      // part shows what is missing.
       if (isPart || stream.reader.tail !== 'damaged') this.#endIfOver(stream, streams);
     }
     return { readAnything, readNs, atEnd: true };
   }
 
-  /** Where a later part or incarnation is written, this one is no more. */
+  /** Closes a drained file. It has a later part or incarnation, so it will not grow. */
   #endIfOver(stream: Stream, streams: Stream[]): void {
     const { file, reader, queue, next, readNs } = stream;
     if (next < queue.length) return;
@@ -233,7 +247,7 @@ export class SpoolFolder {
     const newest = events[events.length - 1];
     if (newest === undefined) return false;
     stream.readNs = newest.atNs;
-    // What was handed out is let go of: of a busy source the queue is never empty.
+    // Drop the events already returned, because a busy source's queue never becomes empty.
     stream.queue =
       stream.next === stream.queue.length ? events : stream.queue.slice(stream.next).concat(events);
     stream.next = 0;
@@ -276,7 +290,7 @@ interface Position {
   seq: number;
 }
 
-/** The order of a trace. */
+/** Compares events in trace order. */
 export function compareEvents(a: Position, b: Position): number {
   if (a.atNs !== b.atNs) return a.atNs - b.atNs;
   if (a.source !== b.source) return a.source < b.source ? -1 : 1;

@@ -1,17 +1,20 @@
 import type { Milliseconds } from '../../consensus/replica.ts';
 
-/** Longer than a cluster takes to start on a small machine: that leaves nothing over either, and passes. */
+/**
+ * The measurement period. It is longer than cluster startup on a small machine, which also uses all CPUs but
+ * only briefly.
+ */
 const WANTED_MS_MIN = 10_000;
-/** A smaller share is too small to keep up with anything. */
+/** With less than this share of a CPU, the recorder cannot keep up. */
 const SHARE_MIN = 0.05;
 
 /**
- * Tells whether a process of low priority still gets to run: of the time that it did not rest by its own choice, how much did it have
- * the processor?
+ * Detects whether a low-priority process is starved, by comparing its CPU time with the time for which it
+ * wanted to run.
  */
 export class Starvation {
   readonly #clock: () => Milliseconds;
-  /** Processor time that this process has had. */
+  /** Returns the CPU time that this process has used. */
   readonly #usedMs: () => Milliseconds;
   #sinceMs: Milliseconds;
   #usedSinceMs: Milliseconds;
@@ -25,12 +28,12 @@ export class Starvation {
     this.#usedSinceMs = usedMs();
   }
 
-  /** It rests for so long by its own choice. */
+  /** Notes that the process is going to sleep voluntarily for `forMs`. */
   rest(forMs: Milliseconds): void {
     this.#rest = { fromMs: this.#clock(), forMs };
   }
 
-  /** It is at work. @returns whether it got too little of the time that it wanted lately */
+  /** Notes that the process is working again. Returns true if it has recently been starved of CPU time. */
   work(): boolean {
     const now = this.#clock();
     if (this.#rest !== undefined) this.#restedMs += Math.min(this.#rest.forMs, now - this.#rest.fromMs);

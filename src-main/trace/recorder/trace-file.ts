@@ -1,4 +1,4 @@
-/** Makes a trace file, or opens one to go on recording into it. */
+/** Creates a trace file, or reopens one to continue recording. */
 import { closeSync, existsSync, fsyncSync, openSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { RunHeader } from '../trace-messages.ts';
@@ -9,7 +9,7 @@ import type { SqliteDatabase } from '../sqlite.ts';
 import { recorderAlive, recorderToken } from '../../runtime/liveness.ts';
 import { insertCoverage } from '../coverage-rows.ts';
 
-/** What grew while somebody held on to the trace is given back to the disk. */
+/** The size to which the write-ahead log is truncated after a reader has made it grow. */
 const WAL_KEPT_BYTES = 32 * 1024 * 1024;
 const CLOSE_WAIT_MS_MAX = 10_000;
 
@@ -24,8 +24,10 @@ export interface StoredRun {
 }
 
 /**
- * @param spoolsGo what was read of the spools is deleted while the run goes on
- * @throws when the file belongs to another run, is no trace, or is being recorded by another process
+ * Opens or creates a trace for recording.
+ *
+ * @param spoolsGo True if spools are deleted during the run, once they have been read.
+ * @throws If the file belongs to another run, is not a trace, or is being recorded by another process.
  */
 export function openForRecording(
   file: string,
@@ -47,7 +49,7 @@ export function openForRecording(
   }
 }
 
-/** SQLite's own complaints do not say which file they are about. */
+/** Adds the file name to an SQLite error, which does not include it. */
 export function withFileNamed(error: unknown, file: string): unknown {
   if (!(error instanceof Error) || !('code' in error) || !String(error.code).startsWith('SQLITE_'))
     return error;
@@ -58,12 +60,17 @@ export function withFileNamed(error: unknown, file: string): unknown {
   return new Error(why, { cause: error });
 }
 
-/** Opens the trace of a run that its recorder left behind. @throws when the file is no trace or still being recorded */
+/**
+ * Opens a trace that its recorder did not close.
+ *
+ * @throws If the file is not a trace or is still being recorded.
+ */
 export function openToFinish(file: string): { database: SqliteDatabase; run: StoredRun } {
   if (!existsSync(file)) throw new Error(`There is no trace ${file}.`);
   const database = openDatabase(file);
   try {
-    // The spools of a run that was kept in windows hold only the end, and nobody is measured any more.
+    // Sync here: under a retention policy the spools no longer hold every event, and no measurement can be
+    // disturbed.
     prepareConnection(database, 'NORMAL');
     return { database, run: takeOver(database, file) };
   } catch (error) {
@@ -73,9 +80,10 @@ export function openToFinish(file: string): { database: SqliteDatabase; run: Sto
 }
 
 /**
- * While the spools hold the same events nothing is synced before the trace is closed: syncs would compete with those of the nodes that are
- * being measured. Where the spools go once they are read, a loss of power must not damage the trace: then its write-ahead log is synced
- * before it is folded into the file, every 16 MB.
+ * Configures a connection for recording. While the spools hold the same events, nothing is synced until the
+ * trace is closed, because fsyncs would compete with those of the nodes being measured. If spools are deleted
+ * once read, the trace must survive a power loss, so its write-ahead log is synced before each checkpoint
+ * (every 16 MB).
  */
 function prepareConnection(database: SqliteDatabase, synchronous: 'OFF' | 'NORMAL'): void {
   database.pragma('journal_mode = WAL');
@@ -113,7 +121,7 @@ export function takeOver(database: SqliteDatabase, file: string, runId?: string)
   return row;
 }
 
-/** This process records from now on. */
+/** Marks this process as the trace's recorder. */
 function claim(database: SqliteDatabase): void {
   database.prepare('UPDATE run SET recorder_pid = ?, recorder_token = ?').run(process.pid, recorderToken());
 }
@@ -123,7 +131,7 @@ export function makeTrace(database: SqliteDatabase, header: RunHeader): void {
     createTables(database);
     insertRun(database, header);
     insertCoverage(database, header.coverage);
-    // With the rest, or for a moment it would look like a run that its recorder left behind.
+    // Claim it in the same transaction, or the trace would briefly look abandoned.
     claim(database);
   })();
 }
@@ -150,8 +158,8 @@ function insertRun(database: SqliteDatabase, header: RunHeader): void {
 }
 
 /**
- * Leaves one file without side files, synced. Readers hold a recording open for moments only; should one not let go for
- * ten seconds, the side files stay and the trace is complete nevertheless.
+ * Closes the trace as a single synced file. Readers keep a live trace open only briefly. If one still has it
+ * open after ten seconds, the side files remain, but the trace is complete.
  */
 export async function closeFile(database: SqliteDatabase, file: string): Promise<void> {
   syncToPlatter(database);

@@ -1,10 +1,10 @@
-/** Keeps the write-ahead log of a recording small. */
+/** Limits the size of the write-ahead log during recording. */
 import { statSync } from 'node:fs';
 import type { SqliteDatabase } from '../sqlite.ts';
 
 /**
- * A reader that holds on to a moment of the recording keeps all that came later in the write-ahead log.
- * @returns whether more may be written: false while such a reader keeps more than `bytesMax` there
+ * Checkpoints the write-ahead log if it exceeds `bytesMax`. Returns false if an open read transaction
+ * prevents that, in which case the recorder should pause.
  */
 export function keepWalBounded(database: SqliteDatabase, file: string, bytesMax: number): boolean {
   const bytes = statSync(`${file}-wal`, { throwIfNoEntry: false })?.size ?? 0;

@@ -1,34 +1,34 @@
 /**
- * The bytes of a spool file: frames of `u32 length, u32 CRC32 of the body, body` (little endian). The first frame is the
- * file's header, every other one holds the events that one write recorded.
+ * The spool file format: a sequence of frames, each `u32 length, u32 CRC32 of the body, body` (little
+ * endian). The first frame is the file header, and each later one holds the events of one write.
  */
 import { crc32 } from 'node:zlib';
 import type { SourceId } from '../model/events.ts';
 
 export const FRAME_HEAD_BYTES = 8;
-/** Longer frames are taken for damage, before anything is allocated for them. */
+/** A longer frame is treated as corrupt, before any memory is allocated for it. */
 export const FRAME_BODY_BYTES_MAX = 64 * 1024 * 1024;
 
 const FORMAT = 'quorum-lab-spool';
 const VERSION = 1;
 
-/** What the first frame of a spool says, as JSON. */
+/** The contents of a spool's first frame, stored as JSON. */
 export interface SpoolHeader {
   source: SourceId;
   incarnation: number;
-  /** `process.hrtime.bigint()` of the run's start. */
+  /** The value of `process.hrtime.bigint()` at the start of the run. */
   originNs: bigint;
 }
 
 export type FrameAt =
-  /** `next` is the offset behind the frame. */
+  /** A complete frame. `next` is the offset after it. */
   | { state: 'whole'; bodyFrom: number; next: number }
-  /** The bytes end inside the frame: it is still being written, or its writer died. */
+  /** The data ends inside the frame: it is still being written, or its writer died. */
   | { state: 'torn' }
-  /** Length or checksum are wrong. */
+  /** The length or checksum is invalid. */
   | { state: 'damaged' };
 
-/** Looks at the frame that starts at `offset` of `bytes`; `end` bounds what is filled. */
+/** Checks the frame that starts at `offset`. `end` is the end of the valid data in `bytes`. */
 export function frameAt(bytes: Buffer, offset: number, end: number): FrameAt {
   if (end - offset < FRAME_HEAD_BYTES) return { state: 'torn' };
   const length = bytes.readUInt32LE(offset);
@@ -40,7 +40,7 @@ export function frameAt(bytes: Buffer, offset: number, end: number): FrameAt {
   return { state: 'whole', bodyFrom, next };
 }
 
-/** Fills in length and checksum of the frame whose body stands at `bytes[8 … end)`. */
+/** Writes the length and checksum of the frame whose body is in `bytes[8 … end)`. */
 export function sealFrame(bytes: Buffer, end: number): void {
   bytes.writeUInt32LE(end - FRAME_HEAD_BYTES, 0);
   bytes.writeUInt32LE(crc32(bytes.subarray(FRAME_HEAD_BYTES, end)), 4);
@@ -57,7 +57,7 @@ export function headerText(header: SpoolHeader): string {
   });
 }
 
-/** The first frame of a spool. */
+/** Builds the first frame of a spool. */
 export function headerFrame(header: SpoolHeader): Buffer {
   const body = Buffer.from(headerText(header));
   const frame = Buffer.concat([Buffer.alloc(FRAME_HEAD_BYTES), body]);
@@ -65,7 +65,11 @@ export function headerFrame(header: SpoolHeader): Buffer {
   return frame;
 }
 
-/** @throws when the text is no header, or one of a later version */
+/**
+ * Parses a spool header.
+ *
+ * @throws If the text is not a header or has an unsupported version.
+ */
 export function parseHeader(text: string): SpoolHeader {
   const value: unknown = JSON.parse(text);
   if (typeof value !== 'object' || value === null) throw new Error('the spool has no header');

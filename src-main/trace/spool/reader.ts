@@ -5,7 +5,7 @@ import type { EventId, Nanoseconds, SourceId } from '../model/events.ts';
 import { FRAME_HEAD_BYTES, frameAt, parseHeader } from './frame.ts';
 import type { SpoolHeader } from './frame.ts';
 
-/** An event as it stands in a spool; `json` is its payload, unparsed. */
+/** An event as stored in a spool. `json` is its unparsed payload. */
 export interface SpooledEvent {
   source: SourceId;
   incarnation: number;
@@ -14,31 +14,31 @@ export interface SpooledEvent {
   step: number;
   cause: EventId | null;
   json: string;
-  /** Offset of the frame that holds it: where a later reader goes on, skipping what it already has. */
+  /** The offset of the event's frame. A later reader resumes there and skips the events it already has. */
   frame: number;
-  /** How many events right before this one were numbered by the source but cannot be read. */
+  /** The number of unreadable events just before this one. */
   missing: number;
 }
 
 export interface SpoolBatch {
   events: SpooledEvent[];
-  /** Everything that the file holds in whole frames has been read. */
+  /** True if every complete frame in the file has been read. */
   atEnd: boolean;
 }
 
-/** Where to go on reading: the offset of a frame and the first event wanted from it. */
+/** Where to resume reading: the offset of a frame, and the first event to read from it. */
 export interface SpoolPosition {
   offset: number;
   seq: number;
 }
 
-/** What stands behind the last whole frame: nothing, a frame whose rest is not there (yet), or bytes that are no frame. */
+/** What follows the last complete frame: nothing, an incomplete frame, or corrupt data. */
 export type SpoolTail = 'clean' | 'torn' | 'damaged';
 
-/** All readers of a process read through it, one after another: a long run has thousands of spools. */
+/** One buffer shared by all readers in the process, because a long run has thousands of spools. */
 const CHUNK = Buffer.allocUnsafe(1024 * 1024);
 
-/** The owner of a spool file, and which part of the spool it is; undefined for a file that is none. */
+/** Parses a spool file name into its source, incarnation and part. Returns undefined for any other file. */
 export function spoolOwner(
   file: string,
 ): { source: SourceId; incarnation: number; part: number } | undefined {
@@ -53,7 +53,7 @@ export class SpoolReader {
   readonly source: SourceId;
   readonly incarnation: number;
   readonly part: number;
-  /** Known once the first frame has been read whole. */
+  /** Set once the first frame has been read. */
   header: SpoolHeader | undefined;
   tail: SpoolTail = 'clean';
   readonly #fd: number;
@@ -61,7 +61,7 @@ export class SpoolReader {
   #seq: number;
   #bytes = CHUNK;
 
-  /** @throws when the file cannot be opened, or its name is not that of a spool */
+  /** @throws If the file cannot be opened or is not named like a spool. */
   constructor(file: string, from: SpoolPosition = { offset: 0, seq: 1 }) {
     const owner = spoolOwner(file);
     if (!owner) throw new Error(`${file} is not named like a spool (source-incarnation.spool)`);
@@ -75,29 +75,32 @@ export class SpoolReader {
     if (from.offset > 0) this.#readHeader();
   }
 
-  /** Bytes written to the file that have not been read. */
+  /** The number of bytes in the file that have not been read. */
   get backlogBytes(): number {
     return Math.max(0, fstatSync(this.#fd).size - this.#offset);
   }
 
-  /** The offset behind the last frame read. */
+  /** The offset after the last frame read. */
   get offset(): number {
     return this.#offset;
   }
 
-  /** The part before this one has been read up to the event before `seq`: those between, if there are any, are missing. */
+  /**
+   * Sets the sequence number expected after the previous part. Any events skipped before the next frame count
+   * as missing.
+   */
   continueFrom(seq: number): void {
     this.#seq = Math.max(this.#seq, seq);
   }
 
-  /** The number of the next event. */
+  /** The sequence number of the next event. */
   get nextSeq(): number {
     return this.#seq;
   }
 
   /**
-   * Reads whole frames, about `bytes` at a time. An incomplete last frame is left for later; a damaged one is skipped when a
-   * good one follows, and the first event behind it says how many are `missing`.
+   * Reads complete frames, about `bytes` at a time. An incomplete last frame is left for later. A corrupt
+   * frame is skipped if a valid one follows, and the next event reports how many are `missing`.
    */
   read(bytes = CHUNK.length): SpoolBatch {
     const events: SpooledEvent[] = [];
@@ -135,7 +138,10 @@ export class SpoolReader {
     return readSync(this.#fd, this.#bytes, 0, Math.min(room, size - this.#offset), this.#offset);
   }
 
-  /** Behind a bad frame at `from`: the file offset of the next good one whose events come later, if there is one. */
+  /**
+   * Scans past a bad frame at `from`. Returns the offset of the next valid frame with later events, if there
+   * is one.
+   */
   #nextWhole(from: number, size: number): number | undefined {
     const rest = Buffer.allocUnsafe(size - from);
     const filled = readSync(this.#fd, rest, 0, rest.length, from);
@@ -148,7 +154,10 @@ export class SpoolReader {
     return undefined;
   }
 
-  /** Body of a frame: the first event's number, then `atNs, step, cause, payload` a line, tab-separated. */
+  /**
+   * Parses a frame body: the first sequence number, then one tab-separated line of
+   * `atNs, step, cause, payload` per event.
+   */
   #take(body: string, frame: number, events: SpooledEvent[]): void {
     if (frame === 0) {
       this.header = parseHeader(body);

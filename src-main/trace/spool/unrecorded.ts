@@ -1,17 +1,21 @@
-/** Stands where a spool stands while nothing is to be recorded: what recording costs is measured against it. */
+/** A spool that records nothing. It is the baseline for measuring the overhead of recording. */
 import type { EventHead, EventId, EventPayload, Nanoseconds, SourceId } from '../model/events.ts';
 import { eventHead, SpoolWriter } from './writer.ts';
 import type { SpoolOptions } from './writer.ts';
 
-/** Where a process records its events. */
+/** The interface through which a process records its events. */
 export type Spool = Pick<SpoolWriter, 'now' | 'nextId' | 'record' | 'flush' | 'close'>;
 
-/** A spool, or what takes its place in a run without a trace. @throws when the file cannot be made */
+/**
+ * Opens a spool, or a no-op replacement if the run has no trace.
+ *
+ * @throws If the file cannot be created.
+ */
 export function openSpool(options: SpoolOptions, untraced = false): Spool {
   return untraced ? new Unrecorded(options) : new SpoolWriter(options);
 }
 
-/** Numbers events, so that they can still name each other, and forgets them. */
+/** Numbers events, so that they can still refer to each other, and discards them. */
 export class Unrecorded implements Spool {
   readonly source: SourceId;
   readonly incarnation: number;
@@ -32,16 +36,16 @@ export class Unrecorded implements Spool {
     return `${this.source}/${this.incarnation}/${this.#seq + 1}`;
   }
 
-  /** An event that nobody will read has no time of its own: 0, unless it was given one. */
+  /** Does not read the clock: the timestamp is 0 unless one is given. */
   record(_payload: EventPayload, step: number, cause?: EventId, atNs: Nanoseconds = 0): EventHead {
     return eventHead(this, ++this.#seq, atNs, step, cause);
   }
 
   flush(): void {
-    // Nothing waits.
+    // Nothing is buffered.
   }
 
   close(): void {
-    // Nothing is open.
+    // No file is open.
   }
 }

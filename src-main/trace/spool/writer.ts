@@ -1,4 +1,6 @@
-/** Where a process of a run records its events: appended to its own file, one synchronous write a turn. */
+/**
+ * Records a process's events by appending them to its own spool file, with one synchronous write per turn.
+ */
 import { closeSync, ftruncateSync, openSync, renameSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { reasonOf } from '../../runtime/reason.ts';
@@ -7,17 +9,23 @@ import type { EventHead, EventId, EventPayload, Nanoseconds, SourceId } from '..
 import { FRAME_BODY_BYTES_MAX, FRAME_HEAD_BYTES, headerFrame, headerText, sealFrame } from './frame.ts';
 
 export interface SpoolOptions {
-  /** The run's spool folder; it must exist. */
+  /** The run's spool folder, which must exist. */
   folder: string;
   source: SourceId;
   incarnation: number;
-  /** `process.hrtime.bigint()` of the run's start. */
+  /** The value of `process.hrtime.bigint()` at the start of the run. */
   originNs: bigint;
-  /** A file longer than this is followed by another, so that those which were read can go; one file unless said. */
+  /**
+   * Starts a new file after this many bytes, so that older ones can be deleted once read. By default, there
+   * is one file.
+   */
   partBytes?: number | undefined;
 }
 
-/** Both forms are written out, because a spread costs more than the rest of the head. */
+/**
+ * Builds an event header. Both shapes are written out, because a spread would cost more than the rest of the
+ * function.
+ */
 export function eventHead(
   { source, incarnation }: Pick<EventHead, 'source' | 'incarnation'>,
   seq: number,
@@ -31,11 +39,11 @@ export function eventHead(
 }
 
 /**
- * Buffers events and writes them as one frame per flush. An event is on its way to the trace once `flush` has returned: the
- * page cache keeps it whatever happens to the process, so messages whose sending was recorded may leave then.
+ * Buffers events and writes them as one frame per flush. Once `flush` returns, the events are in the page
+ * cache and survive a crash of the process, so the messages that they record may be sent.
  *
- * A frame's body is text: the first event's number, then a line an event of `atNs, step, cause, payload`, tab-separated, the
- * payload being the JSON that the trace will hold.
+ * A frame's body is text: the first sequence number, then one tab-separated line of
+ * `atNs, step, cause, payload` per event. The payload is the JSON that the trace will store.
  */
 export class SpoolWriter {
   readonly source: SourceId;
@@ -52,7 +60,7 @@ export class SpoolWriter {
   #pending = '';
   #bytes = Buffer.allocUnsafe(64 * 1024);
 
-  /** @throws when the file cannot be made, or this incarnation already has one */
+  /** @throws If the file cannot be created or already exists for this incarnation. */
   constructor(options: SpoolOptions) {
     this.source = options.source;
     this.incarnation = options.incarnation;
@@ -64,33 +72,37 @@ export class SpoolWriter {
     this.#write(headerText(options));
   }
 
-  /** The one that is being written. */
+  /** The path of the file that is being written. */
   get file(): string {
     return this.#file;
   }
 
-  /** Nanoseconds since the run's start. */
+  /** Returns the nanoseconds since the start of the run. */
   now(): Nanoseconds {
     return Number(process.hrtime.bigint() - this.#originNs);
   }
 
-  /** The id that the next recorded event will have. */
+  /** Returns the id that the next recorded event will have. */
   nextId(): EventId {
     return this.#idPrefix + (this.#seq + 1);
   }
 
-  /** The id of the event recorded last. @throws before the first */
+  /**
+   * Returns the id of the last recorded event.
+   *
+   * @throws If no event has been recorded.
+   */
   lastId(): EventId {
     if (this.#seq === 0) throw new Error(`${this.file} holds no event yet`);
     return this.#idPrefix + this.#seq;
   }
 
-  /** Whether events wait for a flush. */
+  /** True if there are buffered events. */
   get dirty(): boolean {
     return this.#pending !== '';
   }
 
-  /** Numbers the event and buffers it; nothing is written yet. `eventId(head)` names it. */
+  /** Assigns the event a sequence number and buffers it. Use `eventId(head)` to get its id. */
   record(payload: EventPayload, step: number, cause?: EventId, atNs: Nanoseconds = this.now()): EventHead {
     const seq = ++this.#seq;
     this.#pending += `${atNs}\t${step}\t${cause ?? ''}\t${JSON.stringify(payload)}\n`;
@@ -98,8 +110,10 @@ export class SpoolWriter {
   }
 
   /**
-   * Writes everything buffered with one synchronous write.
-   * @throws when the disk refuses; the file then ends with the last whole frame, and the events stay buffered
+   * Writes all buffered events with one synchronous write.
+   *
+   * @throws If the write fails. The file then ends with the last complete frame, and the events stay
+   *   buffered.
    */
   flush(): void {
     if (this.#pending === '') return;
@@ -109,7 +123,12 @@ export class SpoolWriter {
     if (this.#writtenBytes >= (this.#options.partBytes ?? Infinity)) this.#beginPart();
   }
 
-  /** Flushes and closes, also when the disk refuses; recording after it fails at the next flush. @throws when the disk refuses */
+  /**
+   * Flushes and closes the file. It is closed even if the flush fails, and any later flush of new events
+   * throws.
+   *
+   * @throws If the write fails.
+   */
   close(): void {
     const fd = this.#fd;
     if (fd === undefined) return;
@@ -121,7 +140,10 @@ export class SpoolWriter {
     }
   }
 
-  /** Whoever reads knows by the next file that this one is whole, so it gets its name last. Where the disk refuses, this one is written on. */
+  /**
+   * Starts the next part. Readers take its existence to mean that the current part is complete, so it is
+   * renamed into place last. If that fails, writing continues in the current part.
+   */
   #beginPart(): void {
     const { folder, source, incarnation } = this.#options;
     const file = join(folder, spoolFileName(source, incarnation, this.#part + 1));
@@ -153,7 +175,7 @@ export class SpoolWriter {
     try {
       let written = 0;
       while (written < end) {
-        // At its place, not at the file's position: a frame that was refused half-way has moved that.
+        // Write at an explicit offset, because a partial failed write may have moved the file position.
         written += writeSync(this.#fd, this.#bytes, written, end - written, this.#writtenBytes + written);
       }
     } catch (error) {

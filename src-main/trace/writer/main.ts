@@ -1,4 +1,7 @@
-/** The writer process: makes one change to a trace that is recorded no more. It may be killed at any moment. */
+/**
+ * The entry point of the writer process, which makes one change to a finished trace. It may be killed at any
+ * time.
+ */
 import { answerOnce } from '../../runtime/forked.ts';
 import { writeFindings } from '../findings.ts';
 import type { FromWriter, ToWriter } from '../trace-messages.ts';

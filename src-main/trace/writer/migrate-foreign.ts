@@ -3,8 +3,9 @@ import { TraceConnection } from '../reader/connection.ts';
 import { refusalOf } from '../reader/refusal.ts';
 
 /**
- * Brings a trace from elsewhere to this version where it lies, once its tables and the size of its values have been looked at.
- * @throws TraceRefused
+ * Migrates an external trace in place, after checking its schema and value sizes.
+ *
+ * @throws TraceRefused if the file is invalid or cannot be migrated.
  */
 export function migrateForeign(file: string): void {
   new TraceConnection(file, { foreign: true, anyVersion: true }).close();

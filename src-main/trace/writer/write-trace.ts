@@ -1,4 +1,7 @@
-/** One change to a saved trace: the reader never writes, and a file from elsewhere is believed as little as there. */
+/**
+ * Applies one change to a saved trace, treating the file as untrusted. The reader process does not make such
+ * changes.
+ */
 import { isEarlier } from '../migrate/migrate-file.ts';
 import type { TraceStatus } from '../model/queries.ts';
 import { checkBytes, refusalOf } from '../reader/refusal.ts';
@@ -8,8 +11,10 @@ import { openDatabase, syncToPlatter } from '../sqlite.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 
 /**
- * @param what is to be kept in it, for sentences
- * @throws with a sentence that names file and remedy when the file is no trace of this run, is being recorded, or cannot be written
+ * Runs `change` on a saved trace in one transaction.
+ *
+ * @param what What is being saved, for error messages.
+ * @throws If the file is not this run's trace, is being recorded, or cannot be written.
  */
 export function writeTrace(
   file: string,
@@ -21,7 +26,8 @@ export function writeTrace(
   try {
     checkBytes(file);
     database = openDatabase(file);
-    // The reader brings a trace to this version where it lies, if it can; a copy of it is nowhere to keep anything.
+    // The reader migrates a trace in place if it can, so a trace that still has an old version must be
+    // read-only.
     if (isEarlier(database)) throw readOnly(file, what);
     checkTables(database, file);
     checkRun(database, file, runId);
@@ -54,7 +60,7 @@ function readOnly(file: string, what: string): Error {
   );
 }
 
-/** Undefined for what has its own sentence already. */
+/** Converts a write error to a user-facing one. Returns undefined if it already has a suitable message. */
 function unwritable(error: unknown, file: string, what: string): Error | undefined {
   const code = error instanceof Error && 'code' in error ? String(error.code) : '';
   if (/^SQLITE_(READONLY|CANTOPEN|PERM)/.test(code) || code === 'EROFS') return readOnly(file, what);
