@@ -56,7 +56,7 @@ export function withFileNamed(error: unknown, file: string): unknown {
   const why =
     error.code === 'SQLITE_NOTADB'
       ? `${file} is not a trace; choose another name for the recording.`
-      : `${file} cannot be written (${error.message}); record to a folder that can be, with space left.`;
+      : `Cannot write ${file} (${error.message}); record to a writable folder with free space.`;
   return new Error(why, { cause: error });
 }
 
@@ -66,7 +66,7 @@ export function withFileNamed(error: unknown, file: string): unknown {
  * @throws If the file is not a trace or is still being recorded.
  */
 export function openToFinish(file: string): { database: SqliteDatabase; run: StoredRun } {
-  if (!existsSync(file)) throw new Error(`There is no trace ${file}.`);
+  if (!existsSync(file)) throw new Error(`The trace ${file} does not exist.`);
   const database = openDatabase(file);
   try {
     // Sync here: under a retention policy the spools no longer hold every event, and no measurement can be
@@ -99,7 +99,9 @@ export function takeOver(database: SqliteDatabase, file: string, runId?: string)
   if (id !== APPLICATION_ID)
     throw new Error(`${file} is not a trace; choose another name for the recording.`);
   if (schemaOf(version) === undefined)
-    throw new Error(`${file} is a trace of version ${version}, this lab writes ${SCHEMA_VERSION}.`);
+    throw new Error(
+      `${file} has trace version ${version}, but this version of Quorum Lab writes version ${SCHEMA_VERSION}.`,
+    );
   const row = database
     .prepare(
       'SELECT run_id, status, recorder_pid, recorder_token, recorder_seq, duration_ns, events, messages, operations, gaps FROM run',
@@ -107,9 +109,11 @@ export function takeOver(database: SqliteDatabase, file: string, runId?: string)
     .get() as
     | (StoredRun & { run_id: string; recorder_pid: number | null; recorder_token: string | null })
     | undefined;
-  if (row === undefined) throw new Error(`${file} is a trace without a run; remove it.`);
+  if (row === undefined) throw new Error(`${file} is a trace that contains no run; remove it.`);
   if (runId !== undefined && row.run_id !== runId) {
-    throw new Error(`${file} holds another run (${row.run_id}); choose another name for the recording.`);
+    throw new Error(
+      `${file} contains a different run (${row.run_id}); choose another name for the recording.`,
+    );
   }
   if (row.recorder_pid !== process.pid && recorderAlive(row.recorder_pid, row.recorder_token)) {
     throw new Error(`${file} is being recorded by process ${row.recorder_pid}; wait for it to end.`);

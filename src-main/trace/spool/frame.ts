@@ -78,6 +78,8 @@ export function parseHeader(text: string): SpoolHeader {
     throw new Error('the spool has no header');
   }
   if (version !== VERSION)
-    throw new Error(`the spool is of version ${String(version)}, this lab reads ${VERSION}`);
+    throw new Error(
+      `the spool has version ${String(version)}, but this version of Quorum Lab reads version ${VERSION}`,
+    );
   return { source, incarnation, originNs: BigInt(String(originNs)) };
 }

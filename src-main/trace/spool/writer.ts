@@ -93,7 +93,7 @@ export class SpoolWriter {
    * @throws If no event has been recorded.
    */
   lastId(): EventId {
-    if (this.#seq === 0) throw new Error(`${this.file} holds no event yet`);
+    if (this.#seq === 0) throw new Error(`${this.file} contains no events yet`);
     return this.#idPrefix + this.#seq;
   }
 
@@ -165,12 +165,12 @@ export class SpoolWriter {
   }
 
   #write(body: string): void {
-    if (this.#fd === undefined) throw new Error(`${this.file} is closed: nothing more can be recorded`);
+    if (this.#fd === undefined) throw new Error(`cannot record events: ${this.file} is closed`);
     const room = FRAME_HEAD_BYTES + body.length * 3;
     if (room > this.#bytes.length) this.#bytes = Buffer.allocUnsafe(room);
     const end = FRAME_HEAD_BYTES + this.#bytes.write(body, FRAME_HEAD_BYTES, 'utf8');
     if (end > FRAME_BODY_BYTES_MAX)
-      throw new Error(`${this.file}: ${end} bytes are too many for one turn's events`);
+      throw new Error(`${this.file}: the events of one turn are too large (${end} bytes)`);
     sealFrame(this.#bytes, end);
     try {
       let written = 0;
@@ -181,7 +181,7 @@ export class SpoolWriter {
     } catch (error) {
       ftruncateSync(this.#fd, this.#writtenBytes);
       const why = reasonOf(error);
-      throw new Error(`cannot record events to ${this.file} (${why}): free space on that disk`, {
+      throw new Error(`cannot record events to ${this.file} (${why}): free up space on that disk`, {
         cause: error,
       });
     }

@@ -49,14 +49,14 @@ function checkRun(database: SqliteDatabase, file: string, runId: string): void {
     recorder_token: string | null;
   };
   if (run.run_id !== runId)
-    throw new Error(`${file} now holds another run. Open it again before you mark anything in it.`);
+    throw new Error(`${file} now contains a different run. Open it again before you add bookmarks.`);
   if (run.status === 'recording' && recorderAlive(run.recorder_pid, run.recorder_token))
-    throw new Error(`${file} is being recorded elsewhere; mark moments in it once the run has ended.`);
+    throw new Error(`${file} is being recorded by another process. Add bookmarks after the run has ended.`);
 }
 
 function readOnly(file: string, what: string): Error {
   return new Error(
-    `${file} cannot be written, so ${what} cannot be kept in it. Copy it to a folder of yours and open it there.`,
+    `Cannot save ${what}, because ${file} is not writable. Copy it to one of your own folders and open it there.`,
   );
 }
 
@@ -65,6 +65,8 @@ function unwritable(error: unknown, file: string, what: string): Error | undefin
   const code = error instanceof Error && 'code' in error ? String(error.code) : '';
   if (/^SQLITE_(READONLY|CANTOPEN|PERM)/.test(code) || code === 'EROFS') return readOnly(file, what);
   if (code.startsWith('SQLITE_FULL'))
-    return new Error(`There is no space left for ${what} beside ${file}. Make room and try again.`);
+    return new Error(
+      `Cannot save ${what} to ${file}, because the disk is full. Free up space and try again.`,
+    );
   return code.startsWith('SQLITE_') || code === 'EACCES' ? refusalOf(error, file) : undefined;
 }
