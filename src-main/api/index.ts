@@ -1,4 +1,4 @@
-/** All that a window may know of the lab. */
+/** Everything that the UI may import from the main process. */
 export * from './bridge.ts';
 export type * from '../trace/model/commands.ts';
 export * from './contract.ts';
@@ -42,6 +42,8 @@ export { describeCommand } from '../trace/model/describe-command.ts';
 export { formatNamed } from '../trace/model/file-formats.ts';
 export { NotText, replaceUnprintable, textOf } from '../trace/model/text.ts';
 export type * from '../checks/model/verdict.ts';
+export { describeRepeats, groupFindings, RELATED_FINDINGS } from '../checks/model/finding-groups.ts';
+export type { RuleFindings } from '../checks/model/finding-groups.ts';
 export type { ExplainedOperation, Explanation } from '../checks/model/linearizability/explain.ts';
 export { LINEARIZABILITY, RULE_BOOK, ruleIn, rulesOf } from '../checks/model/rule-book.ts';
 export type { RuleText } from '../checks/model/rule-book.ts';

@@ -1,10 +1,10 @@
-/** How much a window and the lab may say to each other at once. */
+/** The maximum number of rows that one query may request. */
 
 export const QUERY_ROWS_MAX = 5_000;
-/** Limit for a scenario's file that a window sends. */
+/** The maximum length of a scenario file sent by the UI. */
 export const SCENARIO_CHARS_MAX = 100 * 1024;
 export const SETTINGS_CHARS_MAX = 100 * 1024;
-/** Limit for a pack, and for the results of a student. */
+/** The maximum length of an exercise pack or a student's results file. */
 export const WORKSHOP_CHARS_MAX = 200 * 1024;
 export const CALL_BYTES_MAX = 256 * 1024;
 export const REPORT_BYTES_MAX = 64 * 1024 * 1024;

@@ -1,30 +1,36 @@
 /**
- * Links into the lab: `quorum-lab://run/<runId>/<view>?v=1&at=<ns>&select=<kind>:<id>…`. The window's own address carries the same
- * fields. A link comes from anywhere, so each field is checked by itself and one that is not sound is left out: what remains still
- * leads to its run.
+ * Formats and parses links of the form `quorum-lab://run/<runId>/<view>?v=1&at=<ns>&select=<kind>:<id>…`. The
+ * UI's own URL uses the same fields. Links are untrusted, so each field is validated separately. Invalid
+ * fields are ignored, and the link still opens its run.
  */
 
 export const VIEWS = ['cluster', 'timeline', 'latency', 'checks', 'compare'] as const;
 export type RunView = (typeof VIEWS)[number];
 
-/** The version of the fields' meaning. A later one may say more; what is known of it keeps its meaning. */
+/**
+ * The version of the link format. Later versions may add fields, but do not change the meaning of existing
+ * ones.
+ */
 const LINK_VERSION = 1;
 
-/** Where in a run: the moment, what is selected, what is shown and what is followed. */
+/** A location in a run: the time, the selection, the visible range and the followed item. */
 export interface RunPlace {
   atNs?: number;
-  /** `message:n3/1/204`, as the window names what is selected. */
+  /** The selection, such as `message:n3/1/204`. */
   select?: string;
-  /** The stretch of the run that the Timeline shows; both or none. */
+  /** The start of the Timeline's visible range. `fromNs` and `toNs` must be set together. */
   fromNs?: number;
   toNs?: number;
   /** The Timeline's filter, as typed. */
   filter?: string;
-  /** `entry:1353@5`, as the window names what is followed. */
+  /** The followed item, such as `entry:1353@5`. */
   follow?: string;
-  /** `causal`: the Timeline lays out by causality; absent: by time. */
+  /** `causal` lays out the Timeline by causality. By default, it is laid out by time. */
   layout?: 'causal';
-  /** Compare: the other run, and what each of the two is aligned at, as the window names it; absent: the usual moment. */
+  /**
+   * For the Compare view, the id of the other run. `alignA` and `alignB` override the default alignment
+   * points.
+   */
   with?: string;
   alignA?: string;
   alignB?: string;
@@ -33,7 +39,7 @@ export interface RunPlace {
 export interface RunLink extends RunPlace {
   runId: string;
   view: RunView;
-  /** It was made by a later version, which may have said more. */
+  /** Set if the link comes from a later version, so it may have fields that were ignored. */
   later?: true;
 }
 
@@ -49,7 +55,7 @@ export function formatLink(link: RunLink): string {
   return `quorum-lab://run/${link.runId}/${link.view}${tail}`;
 }
 
-/** Undefined for anything that is not a link of ours. */
+/** Parses a link. Returns undefined if the text is not a Quorum Lab link. */
 export function parseLink(text: string): RunLink | undefined {
   const match = /^quorum-lab:\/\/run\/([^/?#]+)(?:\/([^/?#]*))?\/?(?:\?([^#]*))?$/.exec(text.trim());
   if (!match?.[1] || !RUN_ID.test(match[1])) return undefined;
@@ -64,7 +70,7 @@ export function parseLink(text: string): RunLink | undefined {
   };
 }
 
-/** Puts a place's fields among an address's. */
+/** Writes a location to URL parameters. */
 export function putPlace(query: URLSearchParams, place: RunPlace): void {
   const { atNs, select, fromNs, toNs, filter, follow, layout, alignA, alignB } = place;
   if (atNs !== undefined) query.set('at', String(atNs));
@@ -81,7 +87,7 @@ export function putPlace(query: URLSearchParams, place: RunPlace): void {
   if (alignB !== undefined) query.set('alignB', alignB);
 }
 
-/** The sound fields of an address. */
+/** Reads a location from URL parameters, ignoring invalid fields. */
 export function takePlace(query: URLSearchParams): RunPlace {
   const place: RunPlace = {};
   const atNs = nanosecondsIn(query, 'at');

@@ -1,4 +1,4 @@
-/** The door of the API: every call from a window meets its schema here, once. */
+/** Validates every call from the UI against its schema. This is the only place where API input is checked. */
 import { z } from 'zod';
 import { EXPERIMENT_CHARS_MAX, TIMEOUT_MS, TRIALS_MAX } from '../experiments/model/results.ts';
 import { commandSchema } from '../trace/model/command-schema.ts';
@@ -14,7 +14,7 @@ import {
   WORKSHOP_CHARS_MAX,
 } from './limits.ts';
 
-// zod's probe for `eval` would violate the window's content security policy.
+// Zod's probe for `eval` would violate the UI's content security policy.
 z.config({ jitless: true });
 
 const runId = z.string().regex(/^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/, 'a run id is a UUID');
@@ -27,7 +27,7 @@ const exercise = z.string().regex(/^[a-z0-9-]{1,64}$/);
 const experiment = z.string().regex(/^[a-z0-9-]{1,64}$/);
 const claim = z.string().regex(/^[A-Za-z0-9-]{1,64}$/);
 const point = z.number().int().min(0).max(10_000);
-/** Steps of a course that are read for one digest. */
+/** The maximum number of outline steps per digest. */
 const COURSE_STEPS_MAX = 65_536;
 const TIMEOUT_MS_MAX = 600_000;
 const timeoutMs = z.number().min(10, 'at least 10 ms').max(TIMEOUT_MS_MAX, `at most ${TIMEOUT_MS_MAX} ms`);
@@ -56,7 +56,7 @@ const filter = timelineFilter.extend({
   notable: z.boolean().optional(),
 });
 
-/** Query parameters by query name; the reader trusts what passed here. */
+/** The parameter schema of each query. The reader trusts parameters that have passed these. */
 export const querySchemas = {
   info: nothing,
   totals: nothing,
@@ -170,7 +170,7 @@ const timeoutRange = z
   .refine(({ minMs, maxMs }) => minMs <= maxMs, 'the shorter timeout comes first');
 const measure = z.string().regex(/^[A-Za-z][A-Za-z0-9]{0,40}$/);
 
-/** An empty trace has some ten thousand bytes. */
+/** The lowest size limit is 1 MB, because even an empty trace takes tens of kilobytes. */
 const recording = {
   traceBytesMax: z
     .number()
@@ -339,13 +339,13 @@ const report = z.strictObject({
   html: z.string().max(REPORT_BYTES_MAX, `a report may be ${REPORT_BYTES_MAX / 1024 ** 2} MiB long`),
 });
 
-/** The call was not of the contract's form; the message names the method and the field. */
+/** Thrown when a call does not match its schema. The message names the method and the field. */
 export class InvalidCall extends Error {}
 
 export type ParsedCall = { [M in MethodName]: { method: M; params: MethodParams<M> } }[MethodName];
 export type ParsedSubscription = { [S in StreamName]: { stream: S; params: StreamParams<S> } }[StreamName];
 
-/** Checks a call that came from a window. Throws {@link InvalidCall}. */
+/** Validates a call from the UI. Throws {@link InvalidCall} if it is invalid. */
 export function parseCall(method: unknown, params: unknown): ParsedCall {
   if (typeof method !== 'string' || !Object.hasOwn(methodSchemas, method)) {
     throw new InvalidCall(`The lab has no method ${JSON.stringify(String(method).slice(0, 40))}.`);
@@ -354,7 +354,7 @@ export function parseCall(method: unknown, params: unknown): ParsedCall {
   return { method: name, params: parse(methodSchemas[name], name, params) } as ParsedCall;
 }
 
-/** Checks a subscription that came from a window. Throws {@link InvalidCall}. */
+/** Validates a subscription from the UI. Throws {@link InvalidCall} if it is invalid. */
 export function parseSubscription(stream: unknown, params: unknown): ParsedSubscription {
   if (typeof stream !== 'string' || !Object.hasOwn(streamSchemas, stream)) {
     throw new InvalidCall(`The lab has no stream ${JSON.stringify(String(stream).slice(0, 40))}.`);
@@ -363,7 +363,7 @@ export function parseSubscription(stream: unknown, params: unknown): ParsedSubsc
   return { stream: name, params: parse(streamSchemas[name], name, params) } as ParsedSubscription;
 }
 
-/** Checks a report that came from a window. Throws {@link InvalidCall}. */
+/** Validates a report from the UI. Throws {@link InvalidCall} if it is invalid. */
 export function parseReport(given: unknown): WindowReport {
   return parse(report, 'saveReport', given) as WindowReport;
 }

@@ -1,19 +1,23 @@
-/** What a lab does first: it settles what others have left that were killed. */
+/** Cleans up at startup after lab processes that were killed. */
 import { existsSync, readdirSync } from 'node:fs';
 import { removeAbandoned } from '../runtime/scratch.ts';
 import { openDataRoot, type DataRoot } from './data-root.ts';
 
-/** @param tell what a person would want to know */
+/**
+ * Removes abandoned temporary files and recovers interrupted recordings.
+ *
+ * @param tell Receives messages for the user.
+ */
 export async function settleAfterTheDead(tell: (text: string) => void): Promise<void> {
   removeAbandoned();
   let root: DataRoot;
   try {
     root = openDataRoot();
   } catch {
-    return; // without a data folder nobody noted anything
+    return; // Without a data folder, there are no recordings to recover.
   }
   if (!existsSync(root.recordings) || readdirSync(root.recordings).length === 0) return;
-  // Most starts find nothing, and need none of this.
+  // Import these lazily, because most starts have nothing to recover.
   const [{ Recordings }, { Reaper }] = await Promise.all([
     import('./recordings.ts'),
     import('../cluster/reaper.ts'),

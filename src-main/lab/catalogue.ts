@@ -1,4 +1,7 @@
-/** What the list of runs remembers between starts, so that Home opens at once: one small JSON file in the data root. */
+/**
+ * Caches the list of runs between starts in one small JSON file in the data folder, so that Home opens
+ * immediately.
+ */
 import { closeSync, openSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs';
 import { z } from 'zod';
 import type { RunId, RunSummary } from '../api/contract.ts';
@@ -34,15 +37,18 @@ const catalogueSchema = z.object({
   runs: z.record(
     z.string(),
     z.object({
-      /** Where the trace was opened, if it was recorded elsewhere. */
+      /** The original path of an external trace. */
       file: z.string().optional(),
-      /** What the file looked like there when its private copy was made. */
+      /** The original file's size and modification time when it was copied. */
       original: printSchema.optional(),
-      /** What its verification found; nothing: it is sound. Of a copy that shares nothing it stays true. */
+      /**
+       * The result of verification; no problems means that the trace is valid. It stays accurate as long as
+       * the copy is not linked to its original.
+       */
       verified: z.object({ problems: z.array(z.string().max(2_000)).max(16) }).optional(),
-      /** The title that somebody gave it since. */
+      /** The title that the user gave the run. */
       title: z.string().optional(),
-      /** As read when the file had this size and time of change. */
+      /** The cached summary, valid while the file has this size and modification time. */
       summary: printSchema.extend({ value: summarySchema }).optional(),
     }),
   ),
@@ -53,7 +59,7 @@ type Runs = z.infer<typeof catalogueSchema>['runs'];
 export class Catalogue {
   #file: string;
   #runs = new Map<RunId, Runs[string]>();
-  /** What the file looked like when it was read or written last. */
+  /** The catalogue file's fingerprint when it was last read or written. */
   #read: Print | undefined;
 
   constructor(file: string) {
@@ -70,12 +76,15 @@ export class Catalogue {
     return [...this.#runs].filter(([, run]) => run.file !== undefined).map(([runId]) => runId);
   }
 
-  /** A trace from elsewhere has its private copy now; `original` is what the file there looked like before. */
+  /**
+   * Registers the private copy of an external trace. `original` is the source file's fingerprint before it
+   * was copied.
+   */
   addElsewhere(runId: RunId, file: string | undefined, original: Print | undefined): void {
     this.#change(runId, { file, original, verified: undefined, summary: undefined });
   }
 
-  /** The run that was opened from this file, which has not changed since. */
+  /** Returns the run that was opened from this file, if the file has not changed since. */
   runFrom(file: string): RunId | undefined {
     const now = fingerprint(file);
     if (now === undefined) return undefined;
@@ -84,7 +93,7 @@ export class Catalogue {
     return undefined;
   }
 
-  /** Whether the file still looks as it did when its private copy was made. */
+  /** True if the file is unchanged since its private copy was made. */
   isUnchanged(runId: RunId, file: string): boolean {
     return isSame(this.#known(runId)?.original, fingerprint(file));
   }
@@ -112,7 +121,7 @@ export class Catalogue {
     return title === undefined ? summary : { ...summary, title };
   }
 
-  /** The summary as remembered, unless the file has changed since. */
+  /** Returns the cached summary, or undefined if the file has changed. */
   summary(runId: RunId, file: string): RunSummary | undefined {
     const known = this.#known(runId)?.summary;
     const now = fingerprint(file);
@@ -141,7 +150,10 @@ export class Catalogue {
     });
   }
 
-  /** Other labs write the same file: each change is made to what stands in it now, and by one after the other. */
+  /**
+   * Applies a change under a lock, to the current contents of the file, because other lab processes also
+   * write it.
+   */
   #alone(change: () => void): void {
     const lock = takeLock(`${this.#file}.lock`);
     try {
@@ -152,7 +164,7 @@ export class Catalogue {
     }
   }
 
-  /** As it stands in the file now: another lab may have written it since. */
+  /** Returns a run's entry, rereading the file if another process has changed it. */
   #known(runId: RunId): Runs[string] | undefined {
     this.#refresh();
     return this.#runs.get(runId);
@@ -163,12 +175,12 @@ export class Catalogue {
     if (now === undefined || isSame(this.#read, now)) return;
     const runs = read(this.#file);
     if (runs === 'of a later lab') {
-      // That one goes on with it; this one has its own beside it.
+      // Leave that file to the later version, and use a separate one.
       this.#file = this.#file.replace(/(\.json)?$/, `.version-${VERSION}.json`);
       this.#refresh();
       return;
     }
-    // Titles may be in it that somebody wants back.
+    // Keep the unreadable file, because it may contain titles that the user wants to recover.
     if (runs === undefined) renameSync(this.#file, `${this.#file}.${Date.now()}.unread`);
     this.#runs = new Map(Object.entries(runs ?? {}));
     this.#read = now;
@@ -182,11 +194,11 @@ export class Catalogue {
   }
 }
 
-/** A lock whose owner was killed is broken after this long; nobody holds one for more than the time of a small write. */
+/** A lock is treated as stale after this long. A live process holds it only for one small write. */
 const LOCK_MS_MAX = 1_000;
 const LOCK_WAIT_MS = 5;
 
-/** Undefined where no lock can be made; then the last one to write wins. */
+/** Acquires a lock file. Returns undefined if it cannot be created, in which case the last writer wins. */
 function takeLock(file: string): { release(): void } | undefined {
   const giveUpMs = performance.now() + LOCK_MS_MAX;
   for (;;) {
@@ -205,7 +217,10 @@ function isSame(one: Print | undefined, other: Print | undefined): boolean {
   return one?.fileBytes === other?.fileBytes && one?.changedMs === other?.changedMs;
 }
 
-/** Undefined where it cannot be read, which costs time and titles: every trace is asked again. */
+/**
+ * Reads the catalogue. Returns undefined if it is unreadable, so custom titles are lost and every trace must
+ * be queried again.
+ */
 function read(file: string): Runs | 'of a later lab' | undefined {
   try {
     const found: unknown = JSON.parse(readFileSync(file, 'utf8'));

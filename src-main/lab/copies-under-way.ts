@@ -1,4 +1,4 @@
-/** Traces from elsewhere that are being copied into the data root, and how far each of them is. */
+/** Tracks the progress of external traces that are being copied into the data folder. */
 import type { IncomingTrace } from '../api/contract.ts';
 import type { CopyProgress, Incoming } from './foreign-traces.ts';
 
@@ -6,7 +6,7 @@ export class CopiesUnderWay {
   readonly #copies = new Set<IncomingTrace>();
   readonly #changed: () => void;
 
-  /** `changed`: a copy has begun, ended or come further. */
+  /** @param changed Called when a copy starts, advances or ends. */
   constructor(changed: () => void) {
     this.#changed = changed;
   }
@@ -15,13 +15,13 @@ export class CopiesUnderWay {
     return [...this.#copies].map((copy) => ({ ...copy }));
   }
 
-  /** Shows how far the copying is while it goes on. */
+  /** Runs a copy and publishes its progress. */
   async show(name: string, bring: (progress: CopyProgress) => Promise<Incoming>): Promise<Incoming> {
     const copy: IncomingTrace = { name, bytes: 0, ofBytes: 0 };
     try {
       return await bring((bytes, ofBytes) => {
         Object.assign(copy, { bytes, ofBytes });
-        // What is copied at once is not worth a word.
+        // A copy is listed only once it reports progress, so instant copies never appear.
         this.#copies.add(copy);
         this.#changed();
       });
@@ -31,7 +31,9 @@ export class CopiesUnderWay {
   }
 }
 
-/** The same chunks; `progress` hears of each. `ofBytes`: how much will come, 0 where that is not known. */
+/**
+ * Passes the chunks through and reports progress for each. `ofBytes` is the expected total, or 0 if unknown.
+ */
 export async function* counted(
   chunks: AsyncIterable<Uint8Array>,
   ofBytes: number,

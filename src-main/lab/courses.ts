@@ -1,4 +1,7 @@
-/** The course that windows offer: the lab's own, or a pack that a teacher handed out, which is kept for the next start. */
+/**
+ * Manages the current course: either the built-in one or a teacher's exercise pack, which is saved for the
+ * next start.
+ */
 import { existsSync, rmSync } from 'node:fs';
 import { parseCourse, readCourse, shippedCourse, type Course } from '../exercises/course.ts';
 import type { Exercise } from '../exercises/exercise.ts';
@@ -9,7 +12,7 @@ export class Courses {
   #shipped: Course | undefined;
   #pack: Course | undefined;
   #isRead = false;
-  /** Why the pack that was kept cannot be used any more. */
+  /** Why the saved pack can no longer be used. */
   #problem: string | null = null;
 
   constructor(file: string) {
@@ -36,12 +39,12 @@ export class Courses {
     return this.#pack ?? this.#own;
   }
 
-  /** Of this course, or of the lab's own: an attempt may be older than the pack. */
+  /** Finds an exercise in the current or the built-in course, because an attempt may predate the pack. */
   find(name: string | undefined): Exercise | undefined {
     return [...this.current.exercises, ...this.#own.exercises].find(({ id }) => id === name);
   }
 
-  /** Throws a `FileError` with line and column. */
+  /** Parses and saves an exercise pack. Throws a `FileError` with the line and column if it is invalid. */
   open(file: string, text: string): void {
     this.#pack = parseCourse(file, text);
     this.#isRead = true;
@@ -55,7 +58,7 @@ export class Courses {
     rmSync(this.#file, { force: true });
   }
 
-  /** Its files do not change while the lab runs. */
+  /** The built-in course. It is cached, because its files do not change while the lab runs. */
   get #own(): Course {
     return (this.#shipped ??= shippedCourse());
   }

@@ -1,4 +1,4 @@
-/** The one folder that serves desktop, command line and browser: runs, settings, logs, trash. */
+/** The data folder that the desktop app, CLI and browser host share for runs, settings, logs and trash. */
 import { accessSync, constants, existsSync, mkdirSync } from 'node:fs';
 import { homedir } from 'node:os';
 import path from 'node:path';
@@ -7,19 +7,25 @@ export interface DataRoot {
   folder: string;
   runs: string;
   trash: string;
-  /** Private copies of traces that were recorded elsewhere; made when the first one comes. */
+  /** The folder for private copies of external traces. Created on first use. */
   foreign: string;
-  /** A note for each run that is being recorded: by whom, and where its spools are. Made with the first one. */
+  /**
+   * The folder with one marker file per run being recorded, which names its process and spools. Created on
+   * first use.
+   */
   recordings: string;
   logs: string;
-  /** A folder an experiment, in it one for each time it was run. Made with the first. */
+  /**
+   * The folder for experiment results, with a subfolder per experiment and per execution. Created on first
+   * use.
+   */
   experiments: string;
-  /** What the list of runs remembers: traces opened from elsewhere, titles, summaries. */
+  /** The cache for the list of runs: external traces, titles and summaries. */
   catalogueFile: string;
   settingsFile: string;
-  /** The pack that a teacher handed out, while it is in use. */
+  /** The exercise pack that is currently in use. */
   courseFile: string;
-  /** What came of every attempt at an exercise here. */
+  /** The results of all exercise attempts on this machine. */
   resultsFile: string;
 }
 
@@ -31,13 +37,16 @@ function defaultFolder(): string {
   return path.join(folderIn('XDG_DATA_HOME') ?? path.join(home, '.local', 'share'), 'quorum-lab');
 }
 
-/** The XDG base directory specification has a path that is empty or relative ignored. */
+/**
+ * Reads a folder from an environment variable. The XDG base directory specification says to ignore empty or
+ * relative paths.
+ */
 function folderIn(variable: string): string | undefined {
   const folder = process.env[variable];
   return folder !== undefined && path.isAbsolute(folder) ? folder : undefined;
 }
 
-/** Makes the data root if it is missing. Throws a sentence that names folder and remedy when it cannot be written. */
+/** Opens the data folder, creating it if necessary. Throws a user-facing error if it is not writable. */
 export function openDataRoot(): DataRoot {
   const folder = path.resolve(process.env['QUORUM_LAB_HOME']?.trim() || defaultFolder());
   const root: DataRoot = {
@@ -64,14 +73,17 @@ export function openDataRoot(): DataRoot {
   return root;
 }
 
-/** Level by level: asked for all levels at once, Node never comes back where the system says that a parent it has is missing (`/proc`). */
+/**
+ * Creates a folder one level at a time. Node's recursive `mkdir` hangs if the system reports an existing
+ * parent as missing, as `/proc` does.
+ */
 function makeFolder(folder: string): void {
   if (existsSync(folder)) return;
   makeFolder(path.dirname(folder));
   try {
     mkdirSync(folder);
   } catch (error) {
-    // Another lab was faster.
+    // Another process may have just created it.
     if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
   }
 }

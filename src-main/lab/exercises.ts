@@ -1,4 +1,4 @@
-/** Exercises in a window: what there is, what may be done in an attempt, and how far it has come. */
+/** Runs exercises for the UI: lists them, restricts the commands in an attempt, and grades its progress. */
 import { setTimeout } from 'node:timers/promises';
 import type { RunId } from '../api/contract.ts';
 import type { CourseShown, ExerciseAttempt, ExerciseNote, ExerciseSummary } from '../api/exercise-shown.ts';
@@ -15,17 +15,17 @@ import type { LiveRun } from './live-run.ts';
 import type { OwnResults } from './own-results.ts';
 import type { Runs } from './runs.ts';
 
-/** A process may be stopped between an event and writing it down, so what is younger may still be joined by something older. */
+/** Newer events are not graded yet, because a paused process may still write an older one. */
 const SETTLED_NS = 500e6;
-/** What a button asked for is under way by then; its answer may take minutes. */
+/** How long to wait for a button's action to start. Finishing can take minutes. */
 const PRESSED_MS = 1_000;
 
-/** An attempt that goes on. */
+/** An attempt in progress. */
 interface Attempting {
   readonly exercise: Exercise;
   readonly reading: GradedReading;
   isAnswered: boolean;
-  /** One reading at a time. */
+  /** The pending read of the trace. Reads are serialized. */
   readingOn: Promise<void>;
 }
 
@@ -34,7 +34,7 @@ export class Exercises {
   readonly #courses: Courses;
   readonly #results: OwnResults;
   readonly #live = new WeakMap<LiveRun, Attempting>();
-  /** What the last saved run came to that somebody asked about. */
+  /** The cached attempt for the most recently requested saved run. */
   #saved: { readonly runId: RunId; readonly attempt: ExerciseAttempt | null } | undefined;
 
   constructor(runs: Runs, courses: Courses, results: OwnResults) {
@@ -51,7 +51,10 @@ export class Exercises {
     return { title, isOwn, minutes, showAfterMs, problem, exercises: summaries, seat, name };
   }
 
-  /** Drawn by the seat, so that most neighbours look for different bugs, and another one whenever one was found. Throws a sentence where there is none of this name. */
+  /**
+   * Returns the exercise variant for this seat. Neighbours usually get different bugs, and each solved
+   * attempt moves on to another one. Throws if the exercise does not exist.
+   */
   begin(name: string): Exercise {
     const exercise = this.#courses.find(name);
     if (exercise !== undefined) return drawnFrom(exercise, this.#results.turnOf(name));
@@ -59,7 +62,7 @@ export class Exercises {
   }
 
   async handIn(name: string): Promise<{ file: string; text: string }> {
-    // Of some attempts nobody saw the end.
+    // Finish grading the attempts that ended without being graded.
     for (const { runId, ...graded } of this.#results.student.attempts)
       if (nextIn(graded) !== undefined && !this.#runs.live.has(runId)) await this.settle(runId);
     this.#results.name(name);
@@ -67,13 +70,13 @@ export class Exercises {
     return { file: `results-${student.seat}.json`, text: resultsText(student) };
   }
 
-  /** Takes down what came of an attempt that is over. */
+  /** Records the final result of a finished attempt. */
   async settle(runId: RunId): Promise<void> {
-    // Its trace may be gone, and what was seen of it counts.
+    // If the trace is gone, keep the result recorded so far.
     await this.attempt(runId).catch(() => undefined);
   }
 
-  /** For whoever sits here next. */
+  /** Resets the results and recorded attempts for the next student. */
   async beginAnew(): Promise<void> {
     const runs = this.#results.student.attempts.map(({ runId }) => runId);
     if (runs.some((runId) => this.#runs.live.has(runId)))
@@ -92,7 +95,7 @@ export class Exercises {
     const name = await exerciseOfTrace(ask);
     const exercise = this.#courses.find(name);
     const reading = exercise && (await readGraded(exercise, ask));
-    // Somebody else's run may be looked at here.
+    // Only update this student's own attempts, because other people's runs can be opened too.
     if (reading !== undefined && this.#results.has(runId)) this.#results.take(runId, reading.graded);
     const attempt = exercise === undefined || reading === undefined ? null : this.#toldOf(exercise, reading);
     this.#saved = { runId, attempt };
@@ -107,14 +110,17 @@ export class Exercises {
     if (note.kind === 'answer') attempting.isAnswered = true;
   }
 
-  /** Throws a sentence where the run's planted bug is still to be found. */
+  /** Throws if the student has not found the run's planted bug yet. */
   async assertFound(runId: RunId): Promise<void> {
     const attempt = await this.attempt(runId);
     if (attempt !== null && attempt.graded.drawn !== null && !attempt.graded.solved)
       throw new Error('This would name the bug. Find it first.');
   }
 
-  /** What its node did then is one thing, and so is what came on its disk of it. */
+  /**
+   * Returns the input that caused an event. All events from that input, including its disk write, count as
+   * the same answer.
+   */
   async #stimulusOf(runId: RunId, id: string): Promise<string> {
     const ask = this.#runs.askerOf(runId);
     const found = await ask('event', { id });
@@ -125,7 +131,7 @@ export class Exercises {
     return begun === null ? id : stimulusOf(begun.event);
   }
 
-  /** Rejects with a sentence where it cannot be done. */
+  /** Performs the action of an exercise button. Rejects with a user-facing message if it is not possible. */
   async press(runId: RunId, offer: string): Promise<void> {
     const { live, attempting } = this.#ofRun(runId);
     const { exercise } = attempting;
@@ -136,11 +142,13 @@ export class Exercises {
     if (reason !== undefined) throw new Error(reason);
     const pressed = live.perform(pressOf(exercise, offer));
     await Promise.race([pressed, setTimeout(PRESSED_MS, undefined, { ref: false })]);
-    // How it ends, the trace tells.
+    // The outcome is recorded in the trace.
     pressed.catch(() => undefined);
   }
 
-  /** Why the run's exercise does not allow a command; undefined where it does, or where there is none. */
+  /**
+   * Returns why the run's exercise forbids a command, or undefined if it is allowed or there is no exercise.
+   */
   reasonAgainst(live: LiveRun, command: Command): string | undefined {
     const attempting = this.#attemptingIn(live);
     return attempting && reasonAgainst(attempting.exercise, command, standingOf(attempting));
@@ -181,7 +189,7 @@ export class Exercises {
     return { name, title, group, minutes, goal, solved: this.#results.solved.has(name) };
   }
 
-  /** The solution and what is right stay here. */
+  /** Builds the attempt for the UI, leaving out the solution and the correct answers. */
   #toldOf(begun: Exercise, reading: GradedReading, nowNs?: number): ExerciseAttempt {
     const { graded } = reading;
     const isDrawn = begun.drawn !== undefined || graded.drawn === null;
@@ -203,7 +211,7 @@ export class Exercises {
         answer: reading.answerTo(name) ?? null,
       })),
       ...{ hints, explain, source, graded },
-      // The run's last event may be long ago.
+      // Use the current time, because the run's last event may be old.
       sinceMs: nowNs === undefined || graded.beganNs === null ? 0 : Math.max(0, nowNs - graded.beganNs) / 1e6,
       logs: exercise.logs,
       asksForEvent: exercise.bugs !== undefined,
@@ -219,7 +227,7 @@ function progressOf(graded: Graded): Omit<Standing, 'isAnswered'> {
   return { isReady: graded.beganNs !== null, objective: nextIn(graded)?.id };
 }
 
-/** What is not met yet; the bonus comes last. */
+/** Returns the first objective that is not met yet. Bonus objectives come last. */
 function nextIn({ objectives, bonus }: Graded): GradedObjective | undefined {
   return [...objectives, ...bonus].find(({ verdict }) => verdict !== 'met');
 }

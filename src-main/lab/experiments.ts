@@ -1,4 +1,4 @@
-/** Experiments for windows: what there is, what came out, and the one that runs. All of it happens in processes of their own. */
+/** Lists, runs and reads experiments for the UI. All the work happens in child processes. */
 import type {
   FromExperimenter,
   QuestionName,
@@ -29,19 +29,22 @@ interface Waiting {
   reject(error: Error): void;
 }
 
-/** Nobody has asked it anything for so long: the next question gets a new one. */
+/** The results reader is stopped after this long without a query, and restarted on demand. */
 const IDLE_MS = 30_000;
-/** Between two looks at all results while somebody writes them. */
+/** The polling interval for results while an experiment is writing them. */
 const LOOK_MS = 2_000;
-/** Between two reports of how far the one that runs has come. */
+/** The minimum interval between progress reports. */
 const PROGRESS_MS = 500;
-/** Threads end within a trial, a cluster within its stop. */
+/**
+ * How long to wait for an experiment to stop. Threads need up to one trial, and a cluster needs its shutdown
+ * time.
+ */
 const STOP_MS_MAX = 20_000;
 
 export class Experiments {
   readonly #root: string;
   readonly #reaper: Reaper;
-  /** Throws a sentence while a cluster runs here. */
+  /** Throws if a cluster is running. */
   readonly #demandNoCluster: () => void;
   readonly #watchers = new Set<(snapshot: Snapshot) => void>();
   readonly #waiting = new Map<number, Waiting>();
@@ -54,9 +57,9 @@ export class Experiments {
   #lookAgain = false;
   #next: NodeJS.Timeout | undefined;
   #soon: NodeJS.Timeout | undefined;
-  /** Why the last experiment came to an early end. */
+  /** Why the last experiment ended early. */
   #failure: string | null = null;
-  /** Why the results could not be looked at the last time. */
+  /** Why the results could not be read last time. */
   #lookError: string | null = null;
 
   constructor(root: string, reaper: Reaper, demandNoCluster: () => void) {
@@ -65,14 +68,14 @@ export class Experiments {
     this.#demandNoCluster = demandNoCluster;
   }
 
-  /** Why no cluster can be started now; undefined if one can. */
+  /** Why a cluster cannot be started now, or undefined if it can. */
   get obstacle(): string | undefined {
     return this.#running?.engine === 'process'
       ? 'An experiment runs on processes. Stop it first: two clusters on one machine disturb each other’s timers.'
       : undefined;
   }
 
-  /** Rejects with a sentence. */
+  /** Sends a query to the results reader. Rejects with a user-facing message. */
   ask<Q extends QuestionName>(
     question: Q,
     params: ResultsQuestions[Q]['params'],
@@ -86,7 +89,10 @@ export class Experiments {
     }) as Promise<ResultsQuestions[Q]['answer']>;
   }
 
-  /** Resolves once its results file is there. Rejects with a sentence when it cannot be run. */
+  /**
+   * Starts an experiment. Resolves once its results file exists, and rejects with a user-facing message if it
+   * cannot run.
+   */
   run(order: RunOrder, engine: TrialEngine): Promise<ResultsId> {
     if (this.#running !== undefined)
       return Promise.reject(new Error('An experiment runs already. Stop it first, or wait for it.'));
@@ -111,7 +117,7 @@ export class Experiments {
       child.send({ kind: 'run', root: this.#root, order });
       void child.exited.then(({ code, lastWords }) => {
         this.#running = undefined;
-        // That it has ended is told with what it came to.
+        // Cancel the pending progress report. The end is reported together with the results.
         this.#forgetSoon();
         if (code !== 0) {
           const reason = failure ?? lastWords ?? 'The process that ran the experiment ended without a word.';
@@ -123,7 +129,10 @@ export class Experiments {
     });
   }
 
-  /** By their ids; none: all. Resolves when the first has begun. Rejects as {@link run}. */
+  /**
+   * Tests the given claims, or all if the list is empty. Resolves when the first has started, and rejects
+   * like {@link run}.
+   */
   async measureClaims(claims: readonly string[]): Promise<void> {
     const listed = await this.ask('claims', {});
     const chosen = listed.filter(({ id }) => claims.length === 0 || claims.includes(id));
@@ -131,14 +140,14 @@ export class Experiments {
     await this.run({ claims }, engine);
   }
 
-  /** Goes on with what was interrupted. Rejects as {@link run}. */
+  /** Resumes an interrupted experiment. Rejects like {@link run}. */
   async resume(id: ResultsId): Promise<void> {
     const found = (await this.ask('results', {})).find((one) => one.id === id);
     if (found === undefined) throw new Error('These results are there no more.');
     await this.run({ id }, found.engine);
   }
 
-  /** What is done stays done. Resolves when it has ended. */
+  /** Stops the running experiment, keeping its completed trials. Resolves when it has exited. */
   async stop(): Promise<void> {
     const running = this.#running;
     if (running === undefined) return;
@@ -148,7 +157,9 @@ export class Experiments {
     await running.child.leave(STOP_MS_MAX);
   }
 
-  /** Tells what there is, and again whenever something changes. @returns what ends it */
+  /**
+   * Calls `watcher` with the current results and after every change. Returns a function that unsubscribes.
+   */
   watch(watcher: (snapshot: Snapshot) => void): () => void {
     this.#watchers.add(watcher);
     this.#look();
@@ -182,7 +193,7 @@ export class Experiments {
       }, IDLE_MS).unref();
     });
     void reader.exited.then(({ lastWords }) => {
-      // One that was let go had nothing left to answer.
+      // A reader that was stopped for being idle has no pending queries.
       if (this.#reader !== reader) return;
       this.#reader = undefined;
       const waiting = [...this.#waiting.values()];
@@ -193,7 +204,7 @@ export class Experiments {
     return reader;
   }
 
-  /** One look at all results at a time, and another one soon while somebody writes some of them. */
+  /** Reloads the results, one request at a time, and keeps polling while an experiment is running. */
   #look(): void {
     if (this.#watchers.size === 0) return;
     if (this.#looking !== undefined) {
@@ -212,7 +223,7 @@ export class Experiments {
       .then(() => {
         this.#looking = undefined;
         if (this.#lookAgain) {
-          // What was seen is out of date: an experiment that has ended since would still be running in it.
+          // These results are stale: an experiment that has since ended would still appear to be running.
           this.#lookAgain = false;
           this.#look();
           return;

@@ -1,6 +1,6 @@
 /**
- * Traces that were recorded elsewhere. Each is taken into a private folder of the data root before anything of it is opened, so that
- * nothing is ever written beside the original and a later change of it changes nothing here.
+ * Stores external traces. Each is copied to a private folder in the data folder before it is opened, so that
+ * nothing is written next to the original and later changes to it have no effect.
  */
 import {
   chmodSync,
@@ -19,17 +19,22 @@ import { makeScratch, type Scratch } from '../runtime/scratch.ts';
 import { checkBytes } from '../trace/reader/refusal.ts';
 import { keepUpload } from './upload.ts';
 
-/** Larger ones are linked where the file system cannot share blocks: copying them would take longer than anybody waits. */
+/**
+ * If the file system cannot clone files, larger traces are hard-linked, because copying would take too long.
+ */
 const COPIED_BYTES_MAX = 2 * 2 ** 30;
 const CHUNK_BYTES = 8 * 2 ** 20;
 const COPY_TRIES = 3;
-/** A recording that is looked for while it goes on is copied again when its write-ahead log was folded meanwhile. */
+/**
+ * The size of the write-ahead log's header. It changes on a checkpoint, in which case a live trace must be
+ * copied again.
+ */
 const WAL_HEAD_BYTES = 32;
 const SIDE_FILES = ['-wal', '-journal'];
 
 export type CopyProgress = (bytes: number, ofBytes: number) => void;
 
-/** A trace in the folder for what comes in; it is not yet known what it holds. */
+/** A file in the staging folder that has not been validated yet. */
 export interface Incoming extends Scratch {
   readonly file: string;
 }
@@ -49,7 +54,11 @@ export class ForeignTraces {
     return existsSync(this.fileOf(runId));
   }
 
-  /** Takes in a file of this machine with its write-ahead log, or the journal of a write that was interrupted. @throws TraceRefused when it can be no trace */
+  /**
+   * Copies a local trace to the staging folder, with its write-ahead log or rollback journal.
+   *
+   * @throws TraceRefused if the file cannot be a trace.
+   */
   async take(original: string, progress: CopyProgress = () => undefined): Promise<Incoming> {
     checkBytes(original);
     return this.#incoming(async (file) => {
@@ -67,7 +76,11 @@ export class ForeignTraces {
     });
   }
 
-  /** Takes in what a window sends, as it comes. @throws when there is more of it than `bytesMax` */
+  /**
+   * Streams an upload to the staging folder.
+   *
+   * @throws If it exceeds `bytesMax`.
+   */
   receive(chunks: AsyncIterable<Uint8Array>, bytesMax: number): Promise<Incoming> {
     return this.#incoming(async (file) => {
       await keepUpload(file, chunks, bytesMax, 'trace');
@@ -75,7 +88,7 @@ export class ForeignTraces {
     });
   }
 
-  /** Gives it its place. What was there goes to `trash`: somebody may have written notes into it. */
+  /** Moves the copy to its final folder. An existing copy goes to `trash`, because it may contain notes. */
   settle(incoming: Incoming, runId: RunId, trash: string): string {
     const place = path.dirname(this.fileOf(runId));
     if (existsSync(place)) {
@@ -92,12 +105,12 @@ export class ForeignTraces {
     incoming.remove();
   }
 
-  /** The private file of a run, sure to share nothing with the original. */
+  /** Returns a run's private file, making sure that it is not linked to the original. */
   writable(runId: RunId): Promise<string> {
     return this.unshared(this.fileOf(runId));
   }
 
-  /** The same of any private file. */
+  /** Makes a private file writable, replacing a hard link with a real copy. */
   async unshared(file: string): Promise<string> {
     const stats = statSync(file);
     if (stats.nlink > 1) {
@@ -109,7 +122,7 @@ export class ForeignTraces {
     return file;
   }
 
-  /** Whether the original could still change what is shown. */
+  /** True if the private file is a hard link, so changes to the original would affect it. */
   isLinked(runId: RunId): boolean {
     return (statSync(this.fileOf(runId), { throwIfNoEntry: false })?.nlink ?? 1) > 1;
   }
@@ -132,7 +145,10 @@ export class ForeignTraces {
     }
   }
 
-  /** Shares the blocks where the file system can; else copies, and links only what is very large. */
+  /**
+   * Clones the file if the file system supports it. Otherwise copies it, or hard-links it if it is very
+   * large.
+   */
   async #bring(from: string, to: string, progress: CopyProgress, how?: 'copied'): Promise<void> {
     try {
       await copyFile(from, to, constants.COPYFILE_FICLONE_FORCE);
@@ -147,7 +163,7 @@ export class ForeignTraces {
         await link(from, to);
         return;
       } catch {
-        // On another file system.
+        // The file is on another file system, so copy it instead.
       }
     }
     const { bavail, bsize } = await statfs(this.#folder);
@@ -159,9 +175,9 @@ export class ForeignTraces {
   }
 }
 
-/** What is a hole in a file stays one: made up of holes alone, a small file could fill the disk. */
+/** Copies a file and preserves its holes. Otherwise a small sparse file could fill the disk. */
 async function copyInParts(from: string, to: string, progress: CopyProgress): Promise<void> {
-  // A pipe that took the file's place since it was looked at must not be waited for.
+  // Open without blocking, in case the file was replaced by a pipe since it was checked.
   const source = await open(from, constants.O_RDONLY | (constants.O_NONBLOCK ?? 0));
   try {
     const stats = await source.stat();
@@ -188,11 +204,14 @@ async function copyInParts(from: string, to: string, progress: CopyProgress): Pr
   }
 }
 
-/** Changes when a recorder folds its write-ahead log into the file; one that only appends to the log leaves it as it is. */
+/**
+ * Returns a string that changes when a recorder checkpoints the trace, but not when it only appends to the
+ * write-ahead log.
+ */
 async function stateOf(file: string): Promise<string> {
   const { mtimeMs, size } = statSync(file);
   let head = '';
-  // A pipe in its place would be waited for without end.
+  // Opening a pipe would block forever.
   if (statSync(`${file}-wal`, { throwIfNoEntry: false })?.isFile() !== true) return `${mtimeMs} ${size}`;
   try {
     const handle = await open(`${file}-wal`, 'r');
@@ -202,7 +221,7 @@ async function stateOf(file: string): Promise<string> {
       await handle.close();
     }
   } catch {
-    // It has just gone.
+    // The log was just removed.
   }
   return `${mtimeMs} ${size} ${head}`;
 }

@@ -1,4 +1,4 @@
-/** Runs that go on from a moment of another one. */
+/** Forks runs: starts a new run from a point in time of another one. */
 import { existsSync, rmSync } from 'node:fs';
 import type { ForkAnswer, ForkAsked, RunId } from '../api/contract.ts';
 import type { Reaper } from '../cluster/reaper.ts';
@@ -24,11 +24,11 @@ import type { Runs } from './runs.ts';
 
 const REST_MS_MIN = 2_000;
 
-/** Rejects with a sentence; nothing of the new run is left then. */
+/** Forks a run. On failure, rejects with a user-facing message and removes the new run's files. */
 export async function forkRun(runs: Runs, reaper: Reaper, asked: ForkAsked): Promise<ForkAnswer> {
   const { traceFile, info } = await traceOf(runs, asked.runId);
   const title = runs.saved.title(asked.runId) ?? info.title;
-  // What a live run shows may be a little ahead of what its trace holds.
+  // The live view may be slightly ahead of the trace.
   const atNs = info.status === 'recording' ? Math.min(asked.atNs, info.durationNs) : asked.atNs;
   const moment: Moment = { traceFile, info: { ...info, title }, atNs };
   const replay = replayOf(info);
@@ -46,7 +46,7 @@ export async function forkRun(runs: Runs, reaper: Reaper, asked: ForkAsked): Pro
   );
 }
 
-/** The trace of a run, live or saved, and what it says of itself. Rejects while another run is live. */
+/** Returns the trace file and metadata of a live or saved run. Rejects if a different run is live. */
 async function traceOf(runs: Runs, runId: RunId): Promise<{ traceFile: string; info: TraceInfo }> {
   const live = runs.live.get(runId);
   if (live !== undefined)
@@ -94,7 +94,7 @@ async function inSimulation(
   return { runId: header.runId, live: false, same: describeReplayed(sameEvents), notRestored: [] };
 }
 
-/** Nothing more is done, for as long as the first run went on. */
+/** Returns a scenario that stays idle for the rest of the original run's duration. */
 function restOf({ info, atNs }: Moment): string {
   return idleScenario(
     info.title,
@@ -125,7 +125,8 @@ async function onProcesses(
       ...(bug === undefined ? {} : { bug }),
       ...limitsOf(asked),
     };
-    // Two clusters would disturb each other's timers. Only now: a moment that cannot be forked is no reason to stop a run.
+    // Two clusters would affect each other's timing. Stop the original only now, so that a failed fork does
+    // not stop it.
     if (runs.live.has(asked.runId)) await runs.live.stop(asked.runId, 'it was forked');
     const { workload } = fork.restoration;
     const { clients = workload.clients } = asked;
@@ -139,7 +140,7 @@ async function onProcesses(
       notRestored: fork.restoration.notRestored,
     };
   } catch (error) {
-    // Disks without a trace are of no use to anybody.
+    // The nodes' disks are useless without a trace.
     if (folder !== undefined && !existsSync(traceFileOf(folder)))
       rmSync(folder, { recursive: true, force: true });
     throw error;

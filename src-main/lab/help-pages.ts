@@ -1,4 +1,4 @@
-/** The documentation as the window shows it. */
+/** Prepares the manual's pages for the Help view. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { HelpPageSummary } from '../api/contract.ts';
@@ -10,7 +10,7 @@ interface HelpPage extends HelpPageSummary {
   readonly markdown: string;
 }
 
-/** In the order in which people need them; the README has the same. */
+/** The help pages by group, in reading order. The README uses the same order. */
 const TASKS: Readonly<Record<string, readonly string[]>> = {
   Start: ['getting-started', 'reading-the-views'],
   'Watch and replay': ['investigating', 'compare', 'fork', 'report'],
@@ -22,15 +22,18 @@ const TASKS: Readonly<Record<string, readonly string[]>> = {
   Reference: ['command-line', 'raft', 'paxos', 'raft-and-paxos', 'papers'],
   'How it is built': ['architecture', 'extending'],
 };
-/** Where a page stands that no task has. */
+/** The group for pages that are not listed in `TASKS`. */
 const LAST = 'How it is built';
-/** Around what is generated. */
+/** Matches the comments that mark generated sections. */
 const MARKS = /^<!-- .* -->\n/gm;
 const PICTURE = /!\[([^\]]*)\]\((images\/[\w-]+)\.png\)/g;
-/** Lists that the build makes of the software and the fonts in it. */
+/** The licence lists that the build generates for bundled software and fonts. */
 const LICENCES = ['main/licences.md', 'renderer/licences.md', 'renderer/font-licences.md'];
 
-/** The pages of a new user come first, and the licences last; the title is the first heading. */
+/**
+ * Returns the help pages, with the introductory ones first and the licences last. A page's title is its first
+ * heading.
+ */
 export function helpPages(): HelpPage[] {
   const folder = path.join(resourceFolder(), 'docs');
   const pages = readdirSync(folder)
@@ -56,7 +59,10 @@ function placeOf(page: string): number {
   return place === -1 ? Number.MAX_SAFE_INTEGER : place;
 }
 
-/** The window has no files of pages, so their pictures come within the text: the light one, then the dark one, of which it shows one. */
+/**
+ * Inlines pictures as data URLs, because the UI cannot load their files. Both the light and the dark version
+ * are included, and the UI shows one.
+ */
 function withPictures(markdown: string, folder: string): string {
   return markdown.replaceAll(PICTURE, (_all, words: string, name: string) => {
     const pictured = (file: string, theme: string): string =>
@@ -65,7 +71,7 @@ function withPictures(markdown: string, folder: string): string {
   });
 }
 
-/** Undefined where nothing has been built: then nothing is bundled. */
+/** Builds the licences page. Returns undefined if there is no build, in which case nothing is bundled. */
 function licencesPage(): HelpPage | undefined {
   const folder = path.join(resourceFolder(), '..');
   const built = LICENCES.map((file) => path.join(folder, 'out', file)).filter((file) => existsSync(file));

@@ -1,4 +1,4 @@
-/** What the lab runs under, a desktop or a browser's server, and what can be done there. */
+/** Describes the lab's host, either the desktop app or the browser server, and its capabilities. */
 import { pauseObstacle } from '../runtime/platform.ts';
 import { labVersion } from '../runtime/version.ts';
 import type { Capabilities } from '../api/contract.ts';
@@ -7,14 +7,17 @@ import { UPLOAD_BYTES_MAX } from './incoming-files.ts';
 
 const CLIENTS_MAX = 256;
 
-/** What only the host can do. */
+/** The services that the host provides to the lab. */
 export interface LabHost {
   kind: 'desktop' | 'browser';
-  /** The native open dialog; resolves with paths, none where the user cancelled. */
+  /** Shows the native open dialog. Resolves with the chosen paths, or none if the user cancelled. */
   openDialog?: () => Promise<readonly string[]>;
-  /** The native save dialog over a suggested name; resolves with a path, or null where the user cancelled. */
+  /**
+   * Shows the native save dialog with a suggested name. Resolves with the path, or null if the user
+   * cancelled.
+   */
   saveDialog?: (name: string) => Promise<string | null>;
-  /** Opens the folder of a file, with the file selected. */
+  /** Reveals a file in its folder. */
   showInFolder?: (file: string) => void;
   log(level: 'info' | 'warn' | 'error', text: string): void;
 }

@@ -1,4 +1,4 @@
-/** Files that come in from this machine or from a window: traces are taken in as they are, other formats are made traces of. */
+/** Opens local and uploaded files. Traces are opened as they are, and other formats are imported. */
 import { createReadStream, existsSync, renameSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { makeScratch } from '../runtime/scratch.ts';
@@ -17,7 +17,7 @@ export class IncomingFiles {
   readonly #transfers: Transfers;
   readonly #changed: () => void;
 
-  /** @param changed there is a run more */
+  /** @param changed Called when a run has been added. */
   constructor(dataRoot: DataRoot, saved: SavedRuns, transfers: Transfers, changed: () => void) {
     this.#dataRoot = dataRoot;
     this.#saved = saved;
@@ -25,7 +25,10 @@ export class IncomingFiles {
     this.#changed = changed;
   }
 
-  /** A file of this machine; with more of them, the logs of a cluster's servers become one run, and any others one each. @returns the last run */
+  /**
+   * Opens local files and returns the last run. The logs of one cluster's servers become one run, and any
+   * other files become one run each.
+   */
   async open(path: string, more: readonly string[] = []): Promise<RunId> {
     if (more.length > 0) {
       const files = [path, ...more].map((file) => ({ file: resolve(file), name: basename(file) }));
@@ -37,7 +40,7 @@ export class IncomingFiles {
     return runId;
   }
 
-  /** What a window sends, as it comes. Rejects with `TooLarge` when there is more than is allowed. */
+  /** Streams an upload and opens it. Rejects with `TooLarge` if it exceeds the size limit. */
   async receive(name: string, chunks: AsyncIterable<Uint8Array>, ofBytes?: number): Promise<RunId> {
     const upload = await peek(chunks);
     if (isForeignHead(upload.head, name))
@@ -50,7 +53,7 @@ export class IncomingFiles {
     return runId;
   }
 
-  /** Several files that a window sends one behind the other: as `open` takes them. */
+  /** Receives several concatenated uploads and opens them like `open`. */
   receiveAll(sent: readonly SentFile[], chunks: AsyncIterable<Uint8Array>): Promise<RunId> {
     return this.#uploaded(sent, async (files) => {
       const kept = files.map(({ file }, at) => ({ file, bytes: sent[at]?.bytes ?? 0 }));
@@ -59,7 +62,7 @@ export class IncomingFiles {
     });
   }
 
-  /** Gives `take` places for files of these names, and removes what it leaves there. */
+  /** Calls `take` with temporary paths for the uploads, and removes the files afterwards. */
   async #uploaded(
     sent: readonly Pick<SentFile, 'name'>[],
     take: (files: readonly NamedFile[]) => Promise<RunId>,
@@ -69,7 +72,7 @@ export class IncomingFiles {
     try {
       return await take(files);
     } catch (error) {
-      // The window knows the files by their own names, not by the places they were put.
+      // Show the user's own file names instead of the temporary paths.
       if (error instanceof Error)
         for (const { file, name } of files) error.message = error.message.replaceAll(file, name);
       throw error;
@@ -78,7 +81,10 @@ export class IncomingFiles {
     }
   }
 
-  /** One run, where the files are the logs of one cluster; else one each. @returns the last */
+  /**
+   * Imports the files as one run if they are the logs of one cluster, and otherwise as one run each. Returns
+   * the last run.
+   */
   async #together(
     files: readonly NamedFile[],
     openAlone: (file: NamedFile) => Promise<RunId>,
@@ -94,7 +100,7 @@ export class IncomingFiles {
     return last;
   }
 
-  /** Makes a trace of files of another format and lays it among our own. */
+  /** Converts files in another format to a trace and adds it to the saved runs. */
   async #takeIn([first, ...more]: readonly NamedFile[]): Promise<RunId> {
     if (first === undefined) throw new Error('No file was given. Choose one.');
     const scratch = makeScratch('import', this.#dataRoot.folder);
@@ -107,7 +113,7 @@ export class IncomingFiles {
     }
   }
 
-  /** A run that is here already stays as it is. */
+  /** Moves an imported run into place, unless that run already exists. */
   #settle(folder: string, runId: RunId): void {
     const own = this.#saved.folderOf(runId);
     if (!existsSync(own)) renameSync(folder, own);

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { writeWhole } from '../runtime/whole-file.ts';
 
-/** The settings of the window as it wrote them: kept here, the next window has them, wherever it is shown. */
+/** Stores the UI's settings in the data folder, so that the desktop app and the browser share them. */
 export class KeptSettings {
   readonly #file: string;
 
@@ -9,7 +9,7 @@ export class KeptSettings {
     this.#file = file;
   }
 
-  /** null until a window has written some. */
+  /** Returns the settings, or null if none have been saved. */
   read(): string | null {
     return existsSync(this.#file) ? readFileSync(this.#file, 'utf8') : null;
   }

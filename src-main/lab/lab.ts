@@ -1,4 +1,4 @@
-/** The lab: implements the API over live clusters and saved traces, for the desktop and the browser host alike. */
+/** Implements the API on top of live clusters and saved traces, for both the desktop and the browser host. */
 import { v7 as uuid } from 'uuid';
 import type { LabMethods, MethodName, RunId, StartedRun } from '../api/contract.ts';
 import { InvalidCall, parseCall, parseSubscription, type ParsedCall } from '../api/schemas.ts';
@@ -29,24 +29,33 @@ import { Transfers } from './transfers.ts';
 import type { SentFile } from './upload.ts';
 
 export interface Lab {
-  /** Checks a call that came from a window and answers it. Rejects with an Error whose message is for the user. */
+  /** Validates and executes a call from the UI. Rejects with an Error that has a user-facing message. */
   call(method: unknown, params: unknown, origin?: string): Promise<unknown>;
-  /** The same, with the answer as JSON text, for whoever hands it on. */
+  /** Like `call`, but returns the result as JSON text, for hosts that only forward it. */
   callText(method: unknown, params: unknown): Promise<string>;
-  /** `push` resolves when the window has taken the snapshot. Returns a function that ends the subscription. Throws for a bad stream. */
+  /**
+   * Subscribes to a stream, and returns a function that unsubscribes. `push` must resolve once the UI has
+   * received the snapshot. Throws if the stream is invalid.
+   */
   subscribe(
     stream: unknown,
     params: unknown,
     push: (snapshot: unknown) => Promise<void>,
     onEnd: (reason: string) => void,
   ): () => void;
-  /** Opens a trace file of this machine; a file of another format is imported, and several logs of a cluster's servers as one run. */
+  /**
+   * Opens a local trace, or imports a file in another format. Several server logs of one cluster become one
+   * run.
+   */
   openFile(file: string, ...more: string[]): Promise<RunId>;
-  /** The exported file behind an address that `exportTrace` gave; it is there once. */
+  /** Returns the file for a download URL from `exportTrace`. Each URL works only once. */
   takeDownload(address: string): { file: string; name: string; done(): void } | undefined;
-  /** Takes in a trace, or a file of another format, that a window sends, as it comes. Rejects with `TooLarge` when there is more than is allowed. */
+  /**
+   * Streams an uploaded trace or importable file and opens it. Rejects with `TooLarge` if it exceeds the size
+   * limit.
+   */
   importTrace(name: string, chunks: AsyncIterable<Uint8Array>, ofBytes?: number): Promise<RunId>;
-  /** The same for several files, one behind the other. */
+  /** Like `importTrace`, for several concatenated files. */
   importTraces(files: readonly SentFile[], chunks: AsyncIterable<Uint8Array>): Promise<RunId>;
   readonly dataRoot: DataRoot;
   /** Stops every cluster and closes its trace. */
@@ -109,7 +118,8 @@ class DesktopLab implements Lab {
   async callText(method: unknown, params: unknown): Promise<string> {
     const origin = 'window';
     const call = this.#parse(method, params, origin);
-    // While a timeline is moved these are megabytes a second, and nobody but the window reads them.
+    // Pass query results through unparsed. Scrolling the timeline produces megabytes per second, and only the
+    // UI reads them.
     if (call.method === 'query')
       return this.#runs.queryText(
         call.params.runId,
@@ -119,7 +129,10 @@ class DesktopLab implements Lab {
     return JSON.stringify((await this.#dispatch(call, origin)) ?? null);
   }
 
-  /** A command to a live run that is not of the contract's form is refused like any other, so its trace shows it. */
+  /**
+   * Validates a call. An invalid command to a live run is recorded as rejected, so that it appears in the
+   * trace.
+   */
   #parse(method: unknown, params: unknown, origin: string): ParsedCall {
     try {
       return parseCall(method, params);

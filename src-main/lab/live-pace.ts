@@ -1,18 +1,21 @@
-/** How soon a window is told what a live run does. A picture costs the window, the GPU and this process the same, whatever is new on it. */
+/**
+ * Decides how often to send live snapshots. Each redraw costs the UI, the GPU and this process the same,
+ * however little has changed.
+ */
 import type { LiveSnapshot } from '../trace/model/live-snapshot.ts';
 
-/** Clients are served, and only figures move. */
+/** The interval while clients are active and only counters change. */
 const SERVING_MS = 100;
-/** Nobody asks for anything: time goes on. */
+/** The interval while the cluster is idle and only the clock advances. */
 const IDLE_MS = 250;
 
-/** How long after one snapshot the next may be told. */
+/** Returns the minimum delay between two snapshots. */
 export function livePaceMs(before: LiveSnapshot, after: LiveSnapshot): number {
   if (hasTurned(before, after) || isFrozen(after)) return 0;
   return isServing(after) ? SERVING_MS : IDLE_MS;
 }
 
-/** Something happened that one would point at. */
+/** True if there is a new notable event, vote or finding. */
 function hasTurned(before: LiveSnapshot, after: LiveSnapshot): boolean {
   return (
     before.notable.at(-1)?.id !== after.notable.at(-1)?.id ||
@@ -21,12 +24,12 @@ function hasTurned(before: LiveSnapshot, after: LiveSnapshot): boolean {
   );
 }
 
-/** Somebody steps through it, and looks for what each message does. */
+/** True in step-by-step mode, where the user is watching the effect of each message. */
 function isFrozen({ state }: LiveSnapshot): boolean {
   return state.faults.some(({ type }) => type === 'clock-freeze');
 }
 
-/** The newest stretch has only begun. */
+/** True if clients are active. It checks the last two buckets, because the latest has only just started. */
 function isServing({ operations }: LiveSnapshot): boolean {
   return operations.slice(-2).some(({ invoked, acknowledged }) => invoked + acknowledged > 0);
 }
