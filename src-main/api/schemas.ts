@@ -17,7 +17,7 @@ import {
 // Zod's probe for `eval` would violate the UI's content security policy.
 z.config({ jitless: true });
 
-const runId = z.string().regex(/^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/, 'a run id is a UUID');
+const runId = z.string().regex(/^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/, 'the run id must be a UUID');
 const title = z.string().trim().min(1).max(120);
 const ns = z.number().int().min(0).max(Number.MAX_SAFE_INTEGER);
 const rows = z.number().int().min(1).max(QUERY_ROWS_MAX);
@@ -30,12 +30,15 @@ const point = z.number().int().min(0).max(10_000);
 /** The maximum number of outline steps per digest. */
 const COURSE_STEPS_MAX = 65_536;
 const TIMEOUT_MS_MAX = 600_000;
-const timeoutMs = z.number().min(10, 'at least 10 ms').max(TIMEOUT_MS_MAX, `at most ${TIMEOUT_MS_MAX} ms`);
+const timeoutMs = z
+  .number()
+  .min(10, 'must be at least 10 ms')
+  .max(TIMEOUT_MS_MAX, `must be at most ${TIMEOUT_MS_MAX} ms`);
 const span = { fromNs: ns, toNs: ns };
 
 const workshopFile = z.strictObject({
   file: z.string().min(1).max(255),
-  text: z.string().max(WORKSHOP_CHARS_MAX, `such a file has ${WORKSHOP_CHARS_MAX} characters at most`),
+  text: z.string().max(WORKSHOP_CHARS_MAX, `the file must have at most ${WORKSHOP_CHARS_MAX} characters`),
 });
 
 const term = z.number().int().min(0);
@@ -154,20 +157,20 @@ const query = z
     return z.NEVER;
   });
 
-const bookmarkId = z.uuid('the id of a bookmark is a UUID');
+const bookmarkId = z.uuid('the bookmark id must be a UUID');
 const bookmarkWords = {
-  title: z.string().trim().min(1, 'a bookmark has a title').max(120),
+  title: z.string().trim().min(1, 'a bookmark needs a title').max(120),
   note: z.string().max(4_000),
 };
 
 const resultsId = z
   .string()
   .max(200)
-  .regex(/^[A-Za-z0-9][A-Za-z0-9._-]*(\/[A-Za-z0-9][A-Za-z0-9._-]*){1,2}$/, 'results are named by the lab');
+  .regex(/^[A-Za-z0-9][A-Za-z0-9._-]*(\/[A-Za-z0-9][A-Za-z0-9._-]*){1,2}$/, 'invalid results id');
 const timeout = z.number().min(TIMEOUT_MS.min).max(TIMEOUT_MS.max);
 const timeoutRange = z
   .strictObject({ minMs: timeout, maxMs: timeout })
-  .refine(({ minMs, maxMs }) => minMs <= maxMs, 'the shorter timeout comes first');
+  .refine(({ minMs, maxMs }) => minMs <= maxMs, 'the minimum timeout must not exceed the maximum');
 const measure = z.string().regex(/^[A-Za-z][A-Za-z0-9]{0,40}$/);
 
 /** The lowest size limit is 1 MB, because even an empty trace takes tens of kilobytes. */
@@ -175,12 +178,12 @@ const recording = {
   traceBytesMax: z
     .number()
     .int()
-    .min(1_000_000, 'a trace needs a megabyte')
+    .min(1_000_000, 'the trace size limit must be at least 1 MB')
     .max(Number.MAX_SAFE_INTEGER)
     .optional(),
 };
 
-const seed = z.number().int().min(0, 'a seed is 0 or more').max(Number.MAX_SAFE_INTEGER).optional();
+const seed = z.number().int().min(0, 'the seed must not be negative').max(Number.MAX_SAFE_INTEGER).optional();
 const again = {
   runId,
   protocol: z.enum(PROTOCOL_IDS).optional(),
@@ -190,7 +193,7 @@ const again = {
 
 const timers = {
   electionTimeoutMs: z.strictObject({ min: timeoutMs, max: timeoutMs }).optional(),
-  heartbeatMs: z.number().min(1, 'at least 1 ms').max(TIMEOUT_MS_MAX).optional(),
+  heartbeatMs: z.number().min(1, 'must be at least 1 ms').max(TIMEOUT_MS_MAX).optional(),
 };
 
 const methodSchemas = {
@@ -199,7 +202,11 @@ const methodSchemas = {
   listProfiles: nothing,
   listScenarios: nothing,
   startRun: z.strictObject({
-    nodes: z.number().int().min(1, 'a cluster has 1 to 9 nodes').max(9, 'a cluster has 1 to 9 nodes'),
+    nodes: z
+      .number()
+      .int()
+      .min(1, 'a cluster must have 1 to 9 nodes')
+      .max(9, 'a cluster must have 1 to 9 nodes'),
     protocol: z.enum(PROTOCOL_IDS).optional(),
     profile: z.string().min(1).max(64),
     options: z.strictObject(timers).optional(),
@@ -222,7 +229,9 @@ const methodSchemas = {
   exerciseAttempt: z.strictObject({ runId }),
   openCourse: workshopFile,
   closeCourse: nothing,
-  handInResults: z.strictObject({ name: z.string().trim().max(80, 'a name has 80 letters at most') }),
+  handInResults: z.strictObject({
+    name: z.string().trim().max(80, 'the name must have at most 80 characters'),
+  }),
   readResults: workshopFile,
   nextGroup: nothing,
   noteInExercise: z.strictObject({
@@ -243,7 +252,7 @@ const methodSchemas = {
     file: z.string().min(1).max(255),
     text: z
       .string()
-      .max(SCENARIO_CHARS_MAX, `a scenario's file has ${SCENARIO_CHARS_MAX} characters at most`),
+      .max(SCENARIO_CHARS_MAX, `a scenario file must have at most ${SCENARIO_CHARS_MAX} characters`),
     stopAtFinding: z.boolean().optional(),
     ...recording,
   }),
@@ -295,14 +304,18 @@ const methodSchemas = {
     file: z.string().min(1).max(255),
     text: z
       .string()
-      .max(EXPERIMENT_CHARS_MAX, `an experiment's file has ${EXPERIMENT_CHARS_MAX} characters at most`),
+      .max(EXPERIMENT_CHARS_MAX, `an experiment file must have at most ${EXPERIMENT_CHARS_MAX} characters`),
   }),
   compareTimeouts: z.strictObject({ ranges: z.array(timeoutRange).min(2).max(6) }),
   removeExperiment: z.strictObject({ name: experiment }),
   startExperiment: z.strictObject({
     name: experiment,
     engine: z.enum(['simulation', 'process']),
-    trials: z.number().int().min(1, 'at least one trial').max(TRIALS_MAX, `at most ${TRIALS_MAX} trials`),
+    trials: z
+      .number()
+      .int()
+      .min(1, 'at least one trial is required')
+      .max(TRIALS_MAX, `at most ${TRIALS_MAX} trials are allowed`),
   }),
   resumeExperiment: z.strictObject({ resultsId }),
   stopExperiment: nothing,
@@ -334,9 +347,9 @@ const streamSchemas = {
 } as const satisfies Record<StreamName, z.ZodType>;
 
 const report = z.strictObject({
-  name: z.string().regex(/^[a-z0-9-]{1,80}$/, 'the name of a report is made of a to z, digits and hyphens'),
+  name: z.string().regex(/^[a-z0-9-]{1,80}$/, 'a report name may contain only a to z, digits and hyphens'),
   format: z.enum(['html', 'pdf']),
-  html: z.string().max(REPORT_BYTES_MAX, `a report may be ${REPORT_BYTES_MAX / 1024 ** 2} MiB long`),
+  html: z.string().max(REPORT_BYTES_MAX, `a report must be at most ${REPORT_BYTES_MAX / 1024 ** 2} MiB`),
 });
 
 /** Thrown when a call does not match its schema. The message names the method and the field. */
@@ -373,5 +386,5 @@ function parse(schema: z.ZodType, name: string, params: unknown): unknown {
   if (result.success) return result.data;
   const issue = result.error.issues[0];
   const place = issue && issue.path.length > 0 ? ` (${issue.path.join('.')})` : '';
-  throw new InvalidCall(`${name}${place}: ${issue?.message ?? 'not of the expected form'}.`);
+  throw new InvalidCall(`${name}${place}: ${issue?.message ?? 'invalid value'}.`);
 }

@@ -67,7 +67,7 @@ export function openDataRoot(): DataRoot {
     accessSync(root.runs, constants.W_OK);
   } catch (error) {
     throw new Error(
-      `Quorum Lab cannot write its data folder ${folder} (${(error as NodeJS.ErrnoException).code}). Mend its permissions, or set QUORUM_LAB_HOME to a folder that can be written.`,
+      `Quorum Lab cannot write to its data folder ${folder} (${(error as NodeJS.ErrnoException).code}). Fix its permissions, or set QUORUM_LAB_HOME to a writable folder.`,
     );
   }
   return root;

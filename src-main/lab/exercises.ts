@@ -58,7 +58,7 @@ export class Exercises {
   begin(name: string): Exercise {
     const exercise = this.#courses.find(name);
     if (exercise !== undefined) return drawnFrom(exercise, this.#results.turnOf(name));
-    throw new Error(`There is no exercise "${name}" in this course any more.`);
+    throw new Error(`The exercise "${name}" is no longer in this course.`);
   }
 
   async handIn(name: string): Promise<{ file: string; text: string }> {
@@ -80,7 +80,7 @@ export class Exercises {
   async beginAnew(): Promise<void> {
     const runs = this.#results.student.attempts.map(({ runId }) => runId);
     if (runs.some((runId) => this.#runs.live.has(runId)))
-      throw new Error('An exercise goes on. Stop it first.');
+      throw new Error('An exercise is still running. Stop it first.');
     for (const runId of runs) await this.#runs.saved.remove(runId);
     this.#runs.changed();
     this.#saved = undefined;
@@ -114,7 +114,7 @@ export class Exercises {
   async assertFound(runId: RunId): Promise<void> {
     const attempt = await this.attempt(runId);
     if (attempt !== null && attempt.graded.drawn !== null && !attempt.graded.solved)
-      throw new Error('This would name the bug. Find it first.');
+      throw new Error('This would reveal the bug. Find it first.');
   }
 
   /**
@@ -137,7 +137,7 @@ export class Exercises {
     const { exercise } = attempting;
     const standing = standingOf(attempting);
     if (offersNow(exercise, standing)[offer] === undefined)
-      throw new Error(`This exercise has no button "${offer}" now.`);
+      throw new Error(`The button "${offer}" is not available at this point in the exercise.`);
     const reason = reasonToGuess(exercise, standing);
     if (reason !== undefined) throw new Error(reason);
     const pressed = live.perform(pressOf(exercise, offer));
@@ -170,7 +170,7 @@ export class Exercises {
     const live = this.#runs.live.get(runId);
     const attempting = live && this.#attemptingIn(live);
     if (live === undefined || attempting === undefined)
-      throw new Error('This is no exercise that goes on. Begin it again.');
+      throw new Error('This exercise is not running. Restart it.');
     return { live, attempting };
   }
 

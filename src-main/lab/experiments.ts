@@ -71,7 +71,7 @@ export class Experiments {
   /** Why a cluster cannot be started now, or undefined if it can. */
   get obstacle(): string | undefined {
     return this.#running?.engine === 'process'
-      ? 'An experiment runs on processes. Stop it first: two clusters on one machine disturb each other’s timers.'
+      ? 'An experiment is running on real processes. Stop it first, because two clusters on one machine affect each other’s timing.'
       : undefined;
   }
 
@@ -95,7 +95,7 @@ export class Experiments {
    */
   run(order: RunOrder, engine: TrialEngine): Promise<ResultsId> {
     if (this.#running !== undefined)
-      return Promise.reject(new Error('An experiment runs already. Stop it first, or wait for it.'));
+      return Promise.reject(new Error('An experiment is already running. Stop it or wait for it to finish.'));
     if (engine === 'process') this.#demandNoCluster();
     this.#failure = null;
     return new Promise((resolve, reject) => {
@@ -120,7 +120,7 @@ export class Experiments {
         // Cancel the pending progress report. The end is reported together with the results.
         this.#forgetSoon();
         if (code !== 0) {
-          const reason = failure ?? lastWords ?? 'The process that ran the experiment ended without a word.';
+          const reason = failure ?? lastWords ?? 'The experiment process exited without an error message.';
           if (running.at === undefined) reject(new Error(reason));
           else this.#failure = reason;
         }
@@ -143,7 +143,7 @@ export class Experiments {
   /** Resumes an interrupted experiment. Rejects like {@link run}. */
   async resume(id: ResultsId): Promise<void> {
     const found = (await this.ask('results', {})).find((one) => one.id === id);
-    if (found === undefined) throw new Error('These results are there no more.');
+    if (found === undefined) throw new Error('These results no longer exist.');
     await this.run({ id }, found.engine);
   }
 
@@ -199,7 +199,7 @@ export class Experiments {
       const waiting = [...this.#waiting.values()];
       this.#waiting.clear();
       for (const { reject } of waiting)
-        reject(new Error(lastWords ?? 'The process that reads results ended without an answer.'));
+        reject(new Error(lastWords ?? 'The process that reads results exited without replying.'));
     });
     return reader;
   }

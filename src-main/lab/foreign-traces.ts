@@ -169,7 +169,7 @@ export class ForeignTraces {
     const { bavail, bsize } = await statfs(this.#folder);
     if (size > bavail * bsize)
       throw new Error(
-        `${from} has ${Math.ceil(size / 2 ** 20)} MiB, and ${this.#folder} has room for ${Math.floor((bavail * bsize) / 2 ** 20)} MiB. Make room, and open it again.`,
+        `${from} needs ${Math.ceil(size / 2 ** 20)} MiB, but ${this.#folder} has only ${Math.floor((bavail * bsize) / 2 ** 20)} MiB free. Free up space and open it again.`,
       );
     await copyInParts(from, to, progress);
   }
@@ -181,7 +181,7 @@ async function copyInParts(from: string, to: string, progress: CopyProgress): Pr
   const source = await open(from, constants.O_RDONLY | (constants.O_NONBLOCK ?? 0));
   try {
     const stats = await source.stat();
-    if (!stats.isFile()) throw new Error(`${from} is no file any more. Choose it again.`);
+    if (!stats.isFile()) throw new Error(`${from} is no longer a regular file. Choose it again.`);
     const target = await open(to, 'wx', 0o600);
     try {
       const chunk = Buffer.allocUnsafe(Math.min(CHUNK_BYTES, Math.max(1, stats.size)));

@@ -82,10 +82,14 @@ function licencesPage(): HelpPage | undefined {
   const runtime =
     electron === undefined
       ? []
-      : ['It runs on Electron:', electron, `Electron holds [Chromium and its parts](${CHROMIUM_LICENCES}).`];
+      : [
+          'Quorum Lab runs on Electron:',
+          electron,
+          `Electron includes [Chromium and its components](${CHROMIUM_LICENCES}).`,
+        ];
   const markdown = [
     ...['# Licences', 'Quorum Lab:', own, ...runtime],
-    ...['It holds this software, and these fonts:', ...parts],
+    ...['Quorum Lab includes the following software and fonts:', ...parts],
   ];
   return { name: 'licences', title: 'Licences', group: LAST, markdown: markdown.join('\n\n') };
 }

@@ -32,11 +32,14 @@ export function capabilitiesOf(host: LabHost, dataFolder: string): Capabilities 
     openDialog:
       host.openDialog !== undefined
         ? { available: true }
-        : { available: false, reason: 'A browser chooses files itself.' },
+        : { available: false, reason: 'The browser uses its own file dialog.' },
     pdf:
       host.kind === 'desktop'
         ? { available: true }
-        : { available: false, reason: 'A browser makes PDF itself: save the HTML, open it and print it.' },
+        : {
+            available: false,
+            reason: 'To get a PDF in a browser, save the report as HTML, open it and print it.',
+          },
     limits: {
       nodesMin: NODES_MIN,
       nodesMax: NODES_MAX,

@@ -96,13 +96,13 @@ export class IncomingFiles {
     }
     let last: RunId | undefined;
     for (const file of files) last = await openAlone(file);
-    if (last === undefined) throw new Error('No file was given. Choose one.');
+    if (last === undefined) throw new Error('No file was selected. Choose a file.');
     return last;
   }
 
   /** Converts files in another format to a trace and adds it to the saved runs. */
   async #takeIn([first, ...more]: readonly NamedFile[]): Promise<RunId> {
-    if (first === undefined) throw new Error('No file was given. Choose one.');
+    if (first === undefined) throw new Error('No file was selected. Choose a file.');
     const scratch = makeScratch('import', this.#dataRoot.folder);
     try {
       const { runId } = await this.#transfers.import(first, join(scratch.folder, 'run.qlab'), more);

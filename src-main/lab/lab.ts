@@ -229,7 +229,7 @@ class DesktopLab implements Lab {
     },
     openTraceDialog: async () => {
       if (!this.#host.openDialog)
-        throw new Error('This host has no open dialog; choose the file in the window.');
+        throw new Error('This host has no file dialog. Choose the file in the window instead.');
       const [file, ...more] = await this.#host.openDialog();
       return file === undefined ? null : { runId: await this.openFile(file, ...more) };
     },
@@ -256,7 +256,7 @@ class DesktopLab implements Lab {
     },
     execute: async ({ runId, command }, origin) => {
       const live = this.#runs.live.get(runId);
-      if (!live) throw new Error('This run is not live: a recording cannot be changed.');
+      if (!live) throw new Error('This run is not live, and a recording cannot be changed.');
       const reason = this.#exercises.reasonAgainst(live, command);
       if (reason !== undefined) {
         live.refuse(command, origin, reason);
@@ -313,7 +313,8 @@ class DesktopLab implements Lab {
     openClaimTrace: async ({ claim, trace }) => {
       const claims = await this.#experiments.ask('claims', {});
       const file = claims.find(({ id }) => id === claim)?.traces[trace];
-      if (file === undefined) throw new Error('This trace is there no more: the claim was measured anew.');
+      if (file === undefined)
+        throw new Error('This trace no longer exists, because the claim has been measured again.');
       return { runId: await this.openFile(file) };
     },
     openTrial: async ({ resultsId: id, point, trial }) => ({
