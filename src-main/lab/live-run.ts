@@ -1,4 +1,4 @@
-/** A run whose cluster is up: executes the window's commands and hands out live snapshots. */
+/** A run with a running cluster. It executes commands from the UI and publishes live snapshots. */
 import { setTimeout } from 'node:timers/promises';
 import type { Exercise } from '../exercises/exercise.ts';
 import type { Command, CommandResult, Note, RecordedCommand } from '../trace/model/commands.ts';
@@ -25,13 +25,13 @@ import type { RunHeader, TraceLimits } from '../trace/trace-messages.ts';
 import { traceFileOf } from './run-folder.ts';
 
 const SNAPSHOTS_PER_SECOND = 30;
-/** Without a window the snapshots only serve a scenario or a command that waits for something. */
+/** The snapshot rate when no window is watching and only a scenario or command is waiting. */
 const SNAPSHOTS_PER_SECOND_UNWATCHED = 10;
-/** How long a command may take that needs the replicas' consent. */
+/** The timeout for a command that needs the replicas' agreement. */
 const COMMAND_MS_MAX = 30_000;
-/** So much of a command that cannot be read is kept. */
+/** The maximum recorded length of an invalid command. */
 const REFUSED_LENGTH_MAX = 2_000;
-/** A scenario that is called off ends at once, unless it waits for an answer of a node. */
+/** How long to wait for a cancelled scenario. It ends immediately unless it is waiting for a node's reply. */
 const PERFORMED_MS_MAX = 1_000;
 
 export interface LiveRunPlan {
@@ -39,27 +39,27 @@ export interface LiveRunPlan {
   options: ProtocolOptions;
   folder: string;
   scenario?: Scenario;
-  /** The scenario prepares it, or shows how it is done. */
+  /** The exercise that the scenario sets up or demonstrates. */
   exercise?: Exercise;
-  /** The run begins where another one was at a moment. */
+  /** Set if the run starts from a point in time of another run. */
   fork?: ForkedStart;
   bug?: PlantedBug;
-  /** The cluster is frozen at the first finding. */
+  /** Whether to freeze the cluster at the first finding. */
   stopAtFinding?: boolean;
   limits?: TraceLimits;
 }
 
 export interface LiveRunEvents {
-  /** Anything that the list of runs shows has changed. */
+  /** Called when anything shown in the list of runs has changed. */
   changed(): void;
-  /** The scenario is through, or could not go on. */
+  /** Called when the scenario has finished or failed. */
   scenarioEnded(error?: string): void;
-  /** The recording cannot go on, or the trace is as large as it may be: the run is to be stopped. */
+  /** Called when recording has failed or the trace has reached a limit. The run must then be stopped. */
   recordingFailed(error: string): void;
 }
 
 export class LiveRun {
-  /** The planted bug, unless an exercise asks for it. */
+  /** The planted bug to show to the user. Undefined in an exercise, where the student has to find it. */
   readonly toldBug: PlantedBug | undefined;
   readonly header: RunHeader;
   readonly traceFile: string;
@@ -71,7 +71,7 @@ export class LiveRun {
   readonly #live: LiveState<LiveSnapshot>;
   readonly #watchers: Set<(snapshot: LiveSnapshot) => void>;
   readonly #aborted = new AbortController();
-  /** What a scenario would do next is not done to a cluster that is frozen for somebody to look at. */
+  /** Aborted when the cluster is frozen at a finding, so that the scenario performs no further steps. */
   readonly #frozen: AbortSignal;
   readonly #scenario: Scenario | undefined;
   readonly #options: ProtocolOptions;
@@ -105,7 +105,7 @@ export class LiveRun {
     this.#performer = new Performer(cluster, live);
   }
 
-  /** Rejects with the reason when the cluster cannot start; nothing is left behind then. */
+  /** Starts the cluster. On failure, rejects with the reason and leaves nothing behind. */
   static async start(plan: LiveRunPlan, events: LiveRunEvents): Promise<LiveRun> {
     const live = new LiveState<LiveSnapshot>();
     const watchers = new Set<(snapshot: LiveSnapshot) => void>();
@@ -150,7 +150,7 @@ export class LiveRun {
   #perform({ options, header }: LiveRunPlan, scenario: Scenario, events: LiveRunEvents): void {
     const signal = AbortSignal.any([this.#aborted.signal, this.#frozen]);
     const ended = (error?: string): void => {
-      // Steps without an end leave the cluster to somebody.
+      // An open-ended scenario leaves the cluster running for the user.
       if (error === undefined && areLeftOpen(scenario.steps)) return;
       if (!this.#frozen.aborted) events.scenarioEnded(error);
     };
@@ -168,17 +168,17 @@ export class LiveRun {
       .catch((error: Error) => ended(error.message));
   }
 
-  /** The nodes of a forked run that hold the entries committed in the first one. */
+  /** The nodes of a forked run that have the entries committed in the original run. */
   get sameCommitted(): readonly NodeId[] {
     return this.#cluster.sameCommitted;
   }
 
-  /** How many take part now, or may. */
+  /** The current number of nodes. */
   get nodes(): number {
     return this.#cluster.nodes.length;
   }
 
-  /** Since its start. */
+  /** The time since the run started. */
   get nowNs(): Nanoseconds {
     return this.#cluster.nowNs;
   }
@@ -187,7 +187,7 @@ export class LiveRun {
     return this.#live.latest;
   }
 
-  /** The newest snapshot at once, then each new one, until the returned function is called. */
+  /** Calls `onSnapshot` with the latest snapshot and each new one. Returns a function that unsubscribes. */
   watch(onSnapshot: (snapshot: LiveSnapshot) => void): () => void {
     this.#watchers.add(onSnapshot);
     this.#adjustWatch();
@@ -198,13 +198,16 @@ export class LiveRun {
     };
   }
 
-  /** Carries out a command and records it with its origin, also when it is refused. Rejects with a sentence. */
+  /**
+   * Executes a command and records it with its origin, even if it is rejected. Rejects with a user-facing
+   * message.
+   */
   execute(command: Command, origin: string): Promise<CommandResult> {
     const asker = { origin, msMax: COMMAND_MS_MAX, signal: this.#aborted.signal };
     return this.#watched(() => this.#performer.ask(command, asker));
   }
 
-  /** Whoever waits for something to come about needs snapshots. */
+  /** Runs `work` with snapshots enabled, because waiting for a condition needs them. */
   async #watched<T>(work: () => Promise<T>): Promise<T> {
     this.#commandsUnderWay++;
     this.#adjustWatch();
@@ -216,7 +219,7 @@ export class LiveRun {
     }
   }
 
-  /** Does a scenario's steps to the cluster as it is now. Rejects with a sentence at the first that cannot be done. */
+  /** Runs a scenario's steps on the cluster in its current state. Rejects at the first step that fails. */
   async perform(scenario: Scenario): Promise<void> {
     const play = { scenario, options: this.#options, seed: this.header.seed, signal: this.#aborted.signal };
     const { failure } = await this.#watched(() =>
@@ -225,17 +228,17 @@ export class LiveRun {
     if (failure !== null) throw new Error(failure);
   }
 
-  /** Writes down what does nothing to the cluster. */
+  /** Records an annotation, which does not affect the cluster. */
   note(note: Note, origin: string): void {
     this.#cluster.recordOperator(note, origin);
   }
 
-  /** Records a command that cannot be one, with the reason; of one that is very long, the beginning. */
+  /** Records a rejected command with the reason. A very long command is truncated. */
   refuse(command: unknown, origin: string, reason: string): void {
     const text = JSON.stringify(command) ?? '';
     const isShort = typeof command === 'object' && command !== null && text.length <= REFUSED_LENGTH_MAX;
     this.#cluster.recordOperator(
-      // What is refused is told as it came.
+      // A rejected command is recorded exactly as it was received.
       isShort
         ? (command as RecordedCommand)
         : { kind: 'unreadable', text: text.slice(0, REFUSED_LENGTH_MAX) },
@@ -244,18 +247,21 @@ export class LiveRun {
     );
   }
 
-  /** Marks a moment in the trace being recorded. Rejects with a sentence when it cannot be. */
+  /** Edits a bookmark in the live trace. Rejects with a user-facing message on failure. */
   bookmark(change: BookmarkChange): Promise<void> {
     return this.#cluster.bookmark(change);
   }
 
-  /** Stops the cluster and closes the trace. @returns what judges its scenario, if it had one */
+  /**
+   * Stops the cluster and closes the trace. Returns a function that evaluates the run's scenario, if it had
+   * one.
+   */
   async stop(reason: string): Promise<(() => Promise<ScenarioResult>) | undefined> {
     this.#aborted.abort();
     const isLeft = this.#scenario !== undefined && areLeftOpen(this.#scenario.steps);
-    // What comes now is nobody's doing.
+    // Mark the end, so that the shutdown is not attributed to the user.
     if (isLeft) this.note({ kind: 'end' }, 'lab');
-    // The scenario records its own end, which is to be in the trace.
+    // Give the scenario time to record its own end in the trace.
     const performed = await Promise.race([
       this.#performing,
       setTimeout(PERFORMED_MS_MAX, undefined, { ref: false }),
@@ -269,7 +275,7 @@ export class LiveRun {
     return () => judgeRun({ scenario, traceFile, folder }, seen, verdict, memory);
   }
 
-  /** Nobody goes on with its scenario nor would end it, and it does not stand still for somebody to look at. */
+  /** True if the run's scenario has been aborted, but the cluster is neither frozen nor being stopped. */
   get #isAdrift(): boolean {
     return this.#scenario !== undefined && !this.#cluster.stepping && !this.#aborted.signal.aborted;
   }
@@ -283,7 +289,10 @@ export class LiveRun {
   }
 }
 
-/** The first thing that was not as expected, while the cluster ran; what the disks hold in the end nobody looks at here. */
+/**
+ * Describes the first expectation that failed during the run. The final contents of the disks are not checked
+ * here.
+ */
 function complaintOf(expectations: readonly MetExpectation[]): string | undefined {
   const unmet = expectations.find(({ met }) => !met);
   return unmet && `Not as the scenario expects: ${unmet.text}; ${unmet.measured}.`;

@@ -1,4 +1,4 @@
-/** The runs that go on: at most one at a time, from its start to the closed trace. */
+/** Manages live runs from their start until their traces are closed. At most one can be live at a time. */
 import type { RunId, RunSummary } from '../api/contract.ts';
 import type { WorkloadAsked } from '../trace/model/workload.ts';
 import { LiveRun, type LiveRunPlan } from './live-run.ts';
@@ -7,11 +7,11 @@ import { keepVerdict } from './scenario-verdict.ts';
 import type { SavedRuns } from './saved-runs.ts';
 
 export interface LiveRunsEvents {
-  /** A run began, ended or is another than before. */
+  /** Called when a run has started, ended or changed. */
   changed(): void;
-  /** Nobody waits for what went wrong. */
+  /** Reports an error from background work that has no caller. */
   failed(error: string): void;
-  /** Why no cluster can be started now, for a reason outside of these runs. */
+  /** Returns an external reason why no cluster can be started now, if there is one. */
   obstacle(): string | undefined;
 }
 
@@ -21,9 +21,9 @@ export class LiveRuns {
   readonly #runs = new Map<RunId, LiveRun>();
   readonly #stopping = new Map<RunId, Promise<RunSummary>>();
   readonly #ends = new Map<RunId, Set<(reason: string) => void>>();
-  /** Their folders exist already, but they are neither live nor saved. */
+  /** The runs that are starting. Their folders exist, but they are neither live nor saved. */
   readonly #starting = new Map<RunId, Promise<unknown>>();
-  /** Ends the note that this lab records the run. */
+  /** For each run, the function that removes its recording marker. */
   readonly #recorded = new Map<RunId, () => void>();
   #closed = false;
 
@@ -40,17 +40,17 @@ export class LiveRuns {
     return this.#runs.has(runId);
   }
 
-  /** Runs that are live or about to be. */
+  /** The ids of the runs that are live or starting. */
   get ids(): ReadonlySet<RunId> {
     return new Set([...this.#runs.keys(), ...this.#starting.keys()]);
   }
 
-  /** The newest first. */
+  /** The summaries of the live runs, newest first. */
   get summaries(): RunSummary[] {
     return [...this.#runs.values()].reverse().map((run) => this.summary(run));
   }
 
-  /** Rejects with a sentence while another run goes on. */
+  /** Starts a run. Rejects if another run is live. */
   async start(plan: LiveRunPlan, workload: WorkloadAsked): Promise<{ runId: RunId }> {
     this.demandNoOther();
     const { runId } = plan.header;
@@ -59,7 +59,7 @@ export class LiveRuns {
     return starting;
   }
 
-  /** Throws a sentence while a run goes on or starts. */
+  /** Throws a user-facing error if a run is live or starting. */
   demandNoOther(): void {
     if (this.#closed) throw new Error('Quorum Lab is closing.');
     const obstacle = this.#told.obstacle();
@@ -72,7 +72,10 @@ export class LiveRuns {
     }
   }
 
-  /** Answers when the trace is complete; of a run that is not live, how it was saved. */
+  /**
+   * Stops a run and resolves with its summary once the trace is complete. If the run is not live, returns its
+   * saved summary.
+   */
   stop(runId: RunId, reason: string): Promise<RunSummary> {
     const known = this.#stopping.get(runId);
     if (known) return known;
@@ -83,7 +86,7 @@ export class LiveRuns {
     return stopping;
   }
 
-  /** Calls `end` once the run is over. @returns what calls that off */
+  /** Calls `end` when the run ends. Returns a function that removes the callback. */
   whenEnded(runId: RunId, end: (reason: string) => void): () => void {
     const ends = this.#ends.get(runId) ?? new Set();
     this.#ends.set(runId, ends);
@@ -91,10 +94,10 @@ export class LiveRuns {
     return () => ends.delete(end);
   }
 
-  /** Stops all, those that are being started included. */
+  /** Stops all runs, including those that are starting. */
   async close(): Promise<void> {
     this.#closed = true;
-    // What is being started stops itself once it is up.
+    // A run that is starting stops itself once it is up.
     await Promise.allSettled(this.#starting.values());
     await Promise.allSettled(
       [...this.#runs.keys()].map((runId) => this.stop(runId, 'Quorum Lab was closed')),
@@ -171,7 +174,7 @@ export class LiveRuns {
       this.#ends.delete(runId);
       this.#told.changed();
     }
-    // A lab that is being closed does not wait for that.
+    // Skip the evaluation if the lab is shutting down.
     if (judge !== undefined && !this.#closed) {
       await judge().then(
         (result) => keepVerdict(live.folder, result, live.toldBug),

@@ -1,4 +1,7 @@
-/** What came of every attempt on this machine, kept as it happens: the same file that a student hands in. */
+/**
+ * Saves the results of every exercise attempt on this machine as they happen, in the format that students
+ * submit.
+ */
 import { randomInt } from 'node:crypto';
 import { existsSync, renameSync } from 'node:fs';
 import path from 'node:path';
@@ -10,7 +13,7 @@ import { labVersion } from '../runtime/version.ts';
 import { writeWhole } from '../runtime/whole-file.ts';
 import { readText } from '../scenarios/text-file.ts';
 
-/** None that are taken for one another when they are read out. */
+/** The characters for seat codes, chosen so that they are not confused when read aloud. */
 const SEAT_LETTERS = 'ACDEFHJKMNPRTWXY34679';
 const SEAT_LENGTH = 4;
 
@@ -32,13 +35,16 @@ export class OwnResults {
     return this.student.attempts.some((attempt) => attempt.runId === runId);
   }
 
-  /** Exercises that were solved here, and not by the lab. */
+  /** The exercises that the student has solved, excluding demonstrations. */
   get solved(): ReadonlySet<string> {
     const solved = this.student.attempts.filter((attempt) => attempt.solved && attempt.played === null);
     return new Set(solved.map(({ exercise }) => exercise));
   }
 
-  /** Another number at another seat, and whenever the exercise was solved. */
+  /**
+   * Returns the variant number for an exercise. It depends on the seat, and increases each time the exercise
+   * is solved.
+   */
   turnOf(exercise: string): number {
     const { seat, attempts } = this.student;
     const solved = attempts.filter((one) => one.exercise === exercise && one.solved && one.played === null);
@@ -57,7 +63,7 @@ export class OwnResults {
     if (name !== this.student.name) this.#write({ ...this.student, name });
   }
 
-  /** For whoever sits here next. What there was goes to the trash. */
+  /** Moves the results to the trash, so that the next student starts from scratch. */
   beginAnew(): void {
     if (existsSync(this.#file))
       renameSync(this.#file, path.join(this.#trash, `results-${this.student.seat}.json`));
@@ -69,7 +75,7 @@ export class OwnResults {
       try {
         return readResults(this.#file, readText(this.#file));
       } catch {
-        // Of a later lab, or written by hand: it stays, beside the one that begins now.
+        // The file is from a later version or was edited by hand. Keep it and start a new one.
         renameSync(this.#file, `${this.#file}.${Date.now()}.unread`);
       }
     const seat = Array.from({ length: SEAT_LENGTH }, () => SEAT_LETTERS[randomInt(SEAT_LETTERS.length)]).join(
@@ -86,7 +92,7 @@ export class OwnResults {
   }
 }
 
-/** What is worth writing: how things stand changes with every beat of the cluster. */
+/** Returns the parts of a grade that are worth saving. The rest changes with every heartbeat. */
 function gist({ solved, objectives, bonus, questions, help }: Graded): string {
   const verdicts = [...objectives, ...bonus].map(({ verdict }) => verdict);
   return JSON.stringify([solved, verdicts, questions, help.hints, help.isStuck]);

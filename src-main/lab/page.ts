@@ -1,4 +1,4 @@
-/** The window's built files, for whoever serves them (`app://` on the desktop, HTTP in the browser host). */
+/** Serves the UI's built files, over `app://` on the desktop and over HTTP in the browser host. */
 import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
@@ -7,7 +7,7 @@ import { resourceFolder } from '../runtime/resources.ts';
 import { isCheckout } from '../runtime/started-as.ts';
 import { CHROMIUM_LICENCES, chromiumLicences } from './electron-licences.ts';
 
-/** Stands in the built `index.html` wherever the nonce of a load belongs. */
+/** The placeholder in the built `index.html` that is replaced with a new nonce on each load. */
 const NONCE_PLACEHOLDER = 'NONCE-OF-THIS-LOAD';
 
 const HTML = 'text/html; charset=utf-8';
@@ -28,7 +28,7 @@ export interface PageFile {
   body: Uint8Array;
 }
 
-/** Absolute path of the built window. Throws a sentence with the remedy where it has not been built. */
+/** Returns the absolute path of the built UI. Throws with instructions if it has not been built. */
 export function pageFolder(): string {
   const folder = path.join(resourceFolder(), '..', 'out', 'renderer');
   if (!existsSync(path.join(folder, 'index.html'))) {
@@ -41,10 +41,10 @@ export function pageFolder(): string {
   return folder;
 }
 
-/** Text alone: neither scripts nor anything that is loaded. */
+/** The policy for text-only pages, which allows no scripts or other resources. */
 const TEXT_POLICY = "default-src 'none'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
-/** Nothing from elsewhere, nothing inline but styles that carry the nonce of this load. */
+/** Returns a policy that blocks other origins and all inline content except styles with this load's nonce. */
 function contentSecurityPolicy(nonce: string): string {
   return [
     "default-src 'none'",
@@ -59,7 +59,9 @@ function contentSecurityPolicy(nonce: string): string {
   ].join('; ');
 }
 
-/** The file for a URL path such as `/` or `/assets/index.js`; anything outside the folder is not found. */
+/**
+ * Returns the file for a URL path such as `/` or `/assets/index.js`. Paths outside the UI folder return 404.
+ */
 export async function readPageFile(urlPath: string): Promise<PageFile> {
   const folder = pageFolder();
   const headers: Record<string, string> = {
@@ -93,7 +95,7 @@ export async function readPageFile(urlPath: string): Promise<PageFile> {
   }
   headers['content-type'] = type;
   if (path.basename(file) !== 'index.html') {
-    // Names of built files carry their hash.
+    // Built files have a content hash in their names, so they can be cached forever.
     headers['cache-control'] = 'public, max-age=31536000, immutable';
     return { status: 200, headers, body };
   }

@@ -1,4 +1,4 @@
-/** What was done to a recorded run, as the text of a scenario. */
+/** Converts the commands of a recorded run to a scenario. */
 import { isProtocol, type ProtocolId } from '../consensus/protocols.ts';
 import { sortedOut, withoutDefaults } from '../scenarios/options.ts';
 import { profileNames, readProfile } from '../scenarios/profile.ts';
@@ -7,15 +7,15 @@ import type { TraceEvent } from '../trace/model/events.ts';
 import { eventId } from '../trace/model/events.ts';
 import type { QueryAnswer, QueryName, QueryParams } from '../trace/model/queries.ts';
 
-/** Asks the reader of one trace. */
+/** Runs a query on one trace. */
 export type Ask = <Q extends QueryName>(query: Q, params: QueryParams<Q>) => Promise<QueryAnswer<Q>>;
 
 const EVENTS_AT_ONCE = 5_000;
 
 /**
- * Rejects for a run with a profile that this lab does not have.
+ * Returns the text of a scenario that repeats a run. Rejects if the run's profile is unknown.
  *
- * @param by the protocol that is to do it again, if another than its own
+ * @param by The protocol to use instead of the run's own.
  */
 export async function recordedScenario(ask: Ask, title?: string, by?: ProtocolId): Promise<string> {
   const info = await ask('info', {});
@@ -35,7 +35,7 @@ export async function recordedScenario(ask: Ask, title?: string, by?: ProtocolId
   });
 }
 
-/** Made of small letters, digits and hyphens. */
+/** Builds a scenario file name from a title, using lower-case letters, digits and hyphens. */
 export function scenarioFileName(title: string | undefined): string {
   const name = (title ?? 'run')
     .toLowerCase()

@@ -1,6 +1,7 @@
 /**
- * Which runs are being recorded, by whom, and where their spools are. A recorder that dies is started again by its lab, so a trace was
- * cut off only once the lab is gone too; and a trace outside the data root does not say where its spools wait.
+ * Tracks which runs are being recorded, by which process, and where their spools are. A lab restarts its
+ * recorder, so a trace is abandoned only once the lab is gone too. A trace outside the data folder does not
+ * record the location of its spools.
  */
 import { existsSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
@@ -18,20 +19,20 @@ const noteSchema = z.object({
   version: z.literal(1),
   runId: z.string(),
   traceFile: z.string(),
-  /** The run's folder: spools and disks. */
+  /** The run's folder, with its spools and disks. */
   folder: z.string(),
-  /** The folder holds nothing that outlives the run, and goes once its spools are taken in. */
+  /** True if the folder should be removed once its spools have been recorded. */
   temporary: z.boolean(),
   pid: z.number(),
   token: z.string(),
-  /** Names the process also where it is looked for from another machine or container that shares the data root. */
+  /** With `owner`, identifies the process from another machine or container that shares the data folder. */
   host: z.string().optional(),
   owner: z.string().optional(),
-  /** Where the trace waits whose name this one takes. */
+  /** The path to which an existing trace with the same name was moved. */
   older: z.string().optional(),
-  /** Its nodes are up: the older trace is replaced. */
+  /** True once the nodes are up, at which point the older trace counts as replaced. */
   started: z.boolean().optional(),
-  /** Why the trace could not be closed by its lab. */
+  /** Why the lab could not close the trace. */
   reason: z.string().optional(),
 });
 type Note = z.infer<typeof noteSchema>;
@@ -48,7 +49,7 @@ export class Recordings {
     this.#folder = folder;
   }
 
-  /** This process records the run until the returned function is called. */
+  /** Marks a run as being recorded by this process. Returns a function that removes the marker. */
   begin(run: {
     runId: RunId;
     traceFile: string;
@@ -73,31 +74,34 @@ export class Recordings {
     return () => rmSync(file, { force: true });
   }
 
-  /** From now on the run is one, and its trace has replaced the older one. */
+  /** Marks a run as started, so that its trace replaces the older one. */
   started(runId: RunId): void {
     this.#change(runId, { started: true });
   }
 
-  /** This process records the run no more and could not close its trace: whoever opens it next takes in its spools. */
+  /**
+   * Notes that this process could not close the run's trace. The next process to open it recovers it from the
+   * spools.
+   */
   leave(runId: RunId, reason: string): void {
     this.#change(runId, { reason });
   }
 
-  /** Whether a lab that is alive records this run; its own included. */
+  /** True if a running lab, including this one, is recording the run. */
   isRecorded(runId: RunId): boolean {
     const note = this.#read(this.#fileOf(runId));
     return note !== undefined && isAlive(note);
   }
 
-  /** Whether a lab that is alive records a run into this file. */
+  /** True if a running lab is recording to this file. */
   isTaken(traceFile: string): boolean {
     const absolute = path.resolve(traceFile);
     return this.#notes().some(({ note }) => note.traceFile === absolute && isAlive(note));
   }
 
   /**
-   * Takes in what the spools of this trace still hold when its lab is gone, and removes them. The trace is left as it is when it is
-   * still being recorded, or when it cannot be done: it opens all the same and says what it is.
+   * Recovers a trace from its spools if its lab is gone, then removes the spools. If the trace is still being
+   * recorded or recovery fails, it is left unchanged and can still be opened.
    */
   async finish(traceFile: string, reaper: Reaper, progress?: FoldProgress): Promise<void> {
     const absolute = path.resolve(traceFile);
@@ -106,17 +110,19 @@ export class Recordings {
   }
 
   /**
-   * Settles what labs left that were killed: an older trace comes back where the new run had not started, spools in temporary folders are taken
-   * in, and what became no run goes. Runs in the data root stay as they are until somebody opens them.
+   * Cleans up after labs that were killed. It restores an older trace if the new run never started, recovers
+   * spools in temporary folders, and removes folders without a trace. Runs in the data folder are recovered
+   * when they are opened.
    *
-   * @param runs the folder of those
-   * @param tell what a person would want to know
+   * @param runs The folder that contains those runs.
+   * @param tell Receives messages for the user.
    */
   async settle(runs: string, reaper: Reaper, tell: (text: string) => void): Promise<void> {
     this.#takeBack();
     for (const dead of this.#dead()) {
       if (mayLiveElsewhere(dead.note)) continue;
-      // Two labs that start together would each put the older trace in the place of what they find.
+      // Claim the marker by renaming it. Otherwise two labs that start together could both restore the older
+      // trace.
       const file = `${dead.file}.${ownName()}`;
       if (!isRenamed(dead.file, file)) continue;
       try {
@@ -131,7 +137,7 @@ export class Recordings {
     const { file, note } = dead;
     if (note.older !== undefined) {
       await settleOlder(note, tell);
-      // The name may be that of another waiting trace by the next time.
+      // Forget the path, because a different trace may be moved there later.
       const { older: _older, started: _started, ...settled } = note;
       writeNote(file, settled);
     }
@@ -141,14 +147,14 @@ export class Recordings {
       await this.#finish(dead, reaper);
       if (existsSync(note.folder)) tell(`That could not be done yet; it waits in ${note.folder}.`);
     } else if (existsSync(path.dirname(note.traceFile))) {
-      // Spools without their trace are of no use to anybody.
+      // Spools are useless without their trace.
       if (note.temporary || path.dirname(note.folder) === path.resolve(runs))
         rmSync(note.folder, { recursive: true, force: true });
       rmSync(file, { force: true });
     }
   }
 
-  /** Notes of a lab that was killed while it settled them. */
+  /** Releases the markers claimed by a lab that was killed during cleanup. */
   #takeBack(): void {
     for (const name of existsSync(this.#folder) ? readdirSync(this.#folder) : []) {
       const [, note, owner] = /^(.+\.json)\.([\d.]+)$/.exec(name) ?? [];
@@ -200,7 +206,10 @@ export class Recordings {
   }
 }
 
-/** False where the file is not there any more: another lab was faster, or it is done with. */
+/**
+ * Renames a file. Returns false if it no longer exists, because another lab claimed it or it has been
+ * removed.
+ */
 function isRenamed(from: string, to: string): boolean {
   try {
     renameSync(from, to);
@@ -219,7 +228,9 @@ function mayLiveElsewhere({ host = hostname(), owner }: Note): boolean {
   return host !== hostname() || (owner !== undefined && mayLive(owner));
 }
 
-/** Whoever only begins a recording needs no SQLite. */
+/**
+ * True if the run's trace exists. SQLite is imported lazily, because starting a recording does not need it.
+ */
 async function hasTrace({ traceFile, runId }: Note): Promise<boolean> {
   return (await import('./run-in-file.ts')).isOfRun(traceFile, runId);
 }
@@ -243,7 +254,7 @@ async function settleOlder(note: Note, tell: (text: string) => void): Promise<vo
     );
 }
 
-/** Whole or not at all. */
+/** Writes a marker atomically. */
 function writeNote(file: string, note: Note): void {
   writeFileSync(`${file}.new`, JSON.stringify(note));
   renameSync(`${file}.new`, file);

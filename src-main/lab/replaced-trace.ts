@@ -1,11 +1,11 @@
 /**
- * The older trace whose name a new run takes. It waits beside it until that run has started, as what cannot start replaces nothing. Every step
- * can be the last one before a kill, and the next lab still finds out which file is which.
+ * Moves an existing trace aside while a new run takes its name, so that a run that fails to start replaces
+ * nothing. Every step is crash-safe: the next lab can still determine which file is which.
  */
 import { existsSync, renameSync } from 'node:fs';
 import { removeTrace, SIDE_SUFFIXES } from '../trace/side-files.ts';
 
-/** Where the trace that stands there can wait; undefined where none does. */
+/** Returns an unused backup path for an existing trace, or undefined if there is no trace. */
 export function waitingPlace(traceFile: string): string | undefined {
   if (!existsSync(traceFile)) return undefined;
   for (let number = 1; ; number++) {
@@ -14,13 +14,16 @@ export function waitingPlace(traceFile: string): string | undefined {
   }
 }
 
-/** The file itself goes last: until then it is the older one that has the name. */
+/**
+ * Moves a trace to its backup path. The main file moves last, so until then the name still refers to the
+ * older trace.
+ */
 export function setAside(traceFile: string, older: string): void {
   for (const side of [...SIDE_SUFFIXES, ''])
     if (existsSync(traceFile + side)) renameSync(traceFile + side, older + side);
 }
 
-/** In the place of what the new run has begun there. */
+/** Restores a trace from its backup path, replacing whatever the new run has written. */
 export function putBack(traceFile: string, older: string): void {
   if (existsSync(older)) {
     removeTrace(traceFile);

@@ -1,4 +1,7 @@
-/** A recorded run once more, by another protocol, with another profile or another seed: all else is as it was. */
+/**
+ * Prepares to repeat a recorded run with a different protocol, profile or seed. Everything else stays the
+ * same.
+ */
 import type { AgainPlan, AgainAsked } from '../api/contract.ts';
 import { isProtocol, protocolNamed, type ProtocolId, type ProtocolOptions } from '../consensus/protocols.ts';
 import { plantedBugsOf } from '../node/planted-bugs.ts';
@@ -16,7 +19,7 @@ import type { RunHeader } from '../trace/trace-messages.ts';
 import { recordedScenario, type Ask } from './recorded-scenario.ts';
 import type { RunPlan } from './run-plans.ts';
 
-/** The new run, ready to begin, and what is said before it does. */
+/** A rerun that is ready to start, with the preview to show first. */
 export interface PreparedAgain extends AgainPlan {
   readonly run:
     | { readonly kind: 'processes'; readonly plan: RunPlan }
@@ -30,14 +33,17 @@ export interface PreparedAgain extends AgainPlan {
 
 const BY_HAND = 'by-hand';
 
-/** The new run has these in place of the old one's. */
+/** The settings that replace those of the original run. */
 interface Other {
   readonly protocol: ProtocolId;
   readonly profile: string;
   readonly seed: number;
 }
 
-/** Rejects with a sentence where it cannot be: something was done to the run that the other protocol does not have. */
+/**
+ * Prepares a rerun. Rejects with a user-facing message if, for example, the new protocol does not support one
+ * of the run's commands.
+ */
 export async function prepareAgain(ask: Ask, asked: AgainAsked, title?: string): Promise<PreparedAgain> {
   const recorded = await ask('info', {});
   const info = title === undefined ? recorded : { ...recorded, title };
@@ -102,7 +108,10 @@ async function ofScenario(
   return { ...plan, simulated: false, run: { kind: 'processes', plan: run } };
 }
 
-/** Lines and columns are left out of refusals: steps done by hand stand in no file that a person could mend. */
+/**
+ * Parses a scenario generated from manual commands. Errors omit the line and column, because there is no file
+ * to edit.
+ */
 function doneByHand({ title }: TraceInfo, text: string, protocol: ProtocolId): Scenario {
   try {
     return readKeptScenario(BY_HAND, text);
@@ -112,7 +121,10 @@ function doneByHand({ title }: TraceInfo, text: string, protocol: ProtocolId): S
   }
 }
 
-/** The run's own options, which need not be those of its profile; what only the new protocol has is the profile's. */
+/**
+ * Carries the run's own options, which may differ from its profile, over to a new protocol. Options that only
+ * the new protocol has come from the profile.
+ */
 function takenOver(
   given: ProtocolOptions,
   from: ProtocolId,
@@ -134,7 +146,7 @@ function optionsIn({ options, protocol }: TraceInfo): { bug?: string; options: P
   return bug === undefined ? { options: resolved } : { bug, options: resolved };
 }
 
-/** A random schedule says by itself what its options are. */
+/** Prepares the rerun of a random schedule, which defines its own options. */
 function ofSchedule(info: TraceInfo, schedule: Schedule, { protocol, profile, seed }: Other): PreparedAgain {
   if (profile !== info.profile)
     throw new Error(`“${info.title}” is a random schedule, which has options of its own and no profile.`);
@@ -162,7 +174,7 @@ function lacksBug(bug: string): string {
   return `its planted bug ${bug} breaks a rule that this protocol does not have`;
 }
 
-/** The first thing planned that the protocol does not have, in words. */
+/** Describes the first part of a schedule that the protocol does not support. */
 function flawOfSchedule({ bug, actions }: Schedule, protocol: ProtocolId): string | undefined {
   if (bug !== null && !plantedBugsOf(protocol).some((known) => known === bug)) return lacksBug(bug);
   for (const action of actions) {
@@ -188,6 +200,6 @@ const SUFFIX = new RegExp(`, (?:again|with (?:${PROTOCOL_IDS.map(protocolName).j
 function againTitle({ title, protocol: from }: TraceInfo, protocol: ProtocolId): string {
   const first = title.replace(SUFFIX, '').slice(0, 100);
   if (from === protocol) return `${first}, again`;
-  // A cluster without a name of its own is called "3 Paxos nodes".
+  // Drop the old protocol from a default title such as "3 Paxos nodes".
   return `${first.replace(`${protocolName(from)} node`, 'node')}, with ${protocolName(protocol)}`;
 }

@@ -1,4 +1,4 @@
-/** The folder of a run among those of the lab. */
+/** Helpers for a run's folder inside the data folder. */
 import { mkdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import type { RunId } from '../api/contract.ts';
@@ -8,7 +8,10 @@ export function traceFileOf(folder: string): string {
   return path.join(folder, 'run.qlab');
 }
 
-/** `work` is told where the trace of a new run goes. Of one that comes to nothing no folder is left. */
+/**
+ * Calls `work` with a function that creates a new run's folder and returns its trace path. If `work` fails,
+ * the folder is removed.
+ */
 export async function inRunFolder<T>(
   folderOf: (runId: RunId) => string,
   work: (place: (header: Pick<RunHeader, 'runId'>) => string) => Promise<T>,

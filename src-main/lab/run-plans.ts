@@ -1,4 +1,4 @@
-/** What a window wants to run, worked out: profile, options, title and seed. */
+/** Turns a request from the UI into a run plan with a profile, options, title and seed. */
 import { commandText } from '../runtime/started-as.ts';
 import type { NewRun, RecordingAsked } from '../api/contract.ts';
 import type { Exercise } from '../exercises/exercise.ts';
@@ -11,13 +11,15 @@ import { readScenarioText, shippedScenario, type Scenario } from '../scenarios/s
 import { protocolName } from '../trace/model/protocols.ts';
 import type { LiveRunPlan } from './live-run.ts';
 
-/** Where it is recorded is not the window's affair. */
+/** A live run plan without its folder, which the UI does not choose. */
 export type RunPlan = Omit<LiveRunPlan, 'folder'> & {
-  /** Which options of its profile its protocol does not have, in a sentence; absent where it has them all. */
+  /**
+   * A sentence that lists the profile options that the protocol does not support. Absent if there are none.
+   */
   readonly leftOut?: string;
 };
 
-/** How large the trace may become. */
+/** Converts a requested trace size limit to the plan's `limits` field. */
 export function limitsOf({ traceBytesMax }: RecordingAsked): Pick<RunPlan, 'limits'> {
   return traceBytesMax === undefined ? {} : { limits: { traceBytesMax } };
 }
@@ -27,7 +29,7 @@ function toldOf(beginning: Omit<Beginning, 'options'>): Pick<RunPlan, 'leftOut'>
   return words === undefined ? {} : { leftOut: `${words}.` };
 }
 
-/** Throws a sentence where there is no such profile. */
+/** Plans a run without a scenario. Throws if the profile does not exist. */
 export function planRun(wanted: NewRun): RunPlan {
   const { nodes } = wanted;
   const profile = readProfile(wanted.profile, wanted.protocol);
@@ -45,14 +47,14 @@ export function planRun(wanted: NewRun): RunPlan {
   return { header, options, ...toldOf(profile), ...limitsOf(wanted) };
 }
 
-/** Plans a scenario that comes with the lab. Throws a sentence where there is none of this name. */
+/** Plans a bundled scenario. Throws if it does not exist. */
 export function planScenario(name: string): RunPlan {
   const { scenario, text } = shippedScenario(name);
   assertRunsHere(scenario);
   return planOf(scenario, text);
 }
 
-/** Plans a scenario that a window sent; `file` is used in messages only. Throws a sentence with line and column where it is none. */
+/** Plans a scenario sent by the UI. `file` is used only in error messages, which give the line and column. */
 export function planOwnScenario(file: string, given: string): RunPlan {
   const { scenario, text } = readScenarioText(file, given);
   if (!scenario.engines.includes('process'))
@@ -63,7 +65,7 @@ export function planOwnScenario(file: string, given: string): RunPlan {
   return planOf(scenario, text);
 }
 
-/** Plans an exercise; `shown`: the lab does it, too. */
+/** Plans an exercise. If `shown` is true, the lab also performs the solution. */
 export function planExercise(exercise: Exercise, shown: boolean): RunPlan {
   // The solution includes the setup. An exercise whose solution cannot run here cannot be solved by hand either.
   const solved = playOf(exercise, SOLUTION, exercise.solution);
@@ -73,7 +75,7 @@ export function planExercise(exercise: Exercise, shown: boolean): RunPlan {
   return { ...plan, header: { ...header, title: `${exercise.title}, shown` }, exercise };
 }
 
-/** @param text for who wants to run it again as it was */
+/** @param text The scenario's source, stored in the trace so that the run can be repeated. */
 function planOf(scenario: Scenario, text?: string): RunPlan {
   const beginning = beginningOf(scenario);
   const { protocol, options } = beginning;

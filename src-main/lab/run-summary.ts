@@ -1,4 +1,4 @@
-/** A saved run as the list of runs shows it. */
+/** Builds the summaries of saved runs for the list of runs. */
 import type { RunId, RunSummary } from '../api/contract.ts';
 import type { TraceInfo } from '../trace/model/queries.ts';
 
@@ -22,7 +22,7 @@ export function summarize(info: TraceInfo): RunSummary {
   };
 }
 
-/** Stands for a trace that cannot be opened, for this reason. */
+/** Returns a placeholder summary for a trace that cannot be opened. */
 export function refusedSummary(runId: RunId, error: string): RunSummary {
   return {
     runId,

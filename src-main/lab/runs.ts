@@ -1,4 +1,4 @@
-/** Every run that the lab has, live or saved: who asks about one need not know which it is. */
+/** Provides access to all runs, so that callers do not need to know whether a run is live or saved. */
 import type { RunId, RunSummary, StreamSnapshot } from '../api/contract.ts';
 import type { Reaper } from '../cluster/reaper.ts';
 import type { QueryAnswer, QueryName, QueryParams, TraceInfo } from '../trace/model/queries.ts';
@@ -34,14 +34,20 @@ export class Runs {
     };
   }
 
-  /** Tells the list soon, and whenever it changes. Returns what ends it. */
+  /**
+   * Calls `watcher` with the list of runs shortly, and after every change. Returns a function that
+   * unsubscribes.
+   */
   watch(watcher: (list: RunList) => void): () => void {
     this.#watchers.add(watcher);
     this.changed();
     return () => this.#watchers.delete(watcher);
   }
 
-  /** Tells every watcher the list as it is now. One listing at a time, or an older one could be told last. */
+  /**
+   * Sends the current list to every watcher. Listings are serialized, so that an older one is never sent
+   * last.
+   */
   changed(): void {
     if (this.#watchers.size === 0) return;
     if (this.#listing) {
@@ -63,12 +69,12 @@ export class Runs {
       });
   }
 
-  /** Rejects with a sentence while another run goes on. */
+  /** Starts a run. Rejects if another run is live. */
   start(plan: RunPlan, clients: number): Promise<{ runId: RunId }> {
     return this.live.start({ ...plan, folder: this.saved.folderOf(plan.header.runId) }, { clients });
   }
 
-  /** What puts questions to the run's trace. */
+  /** Returns a function that queries the run's trace. */
   askerOf(runId: RunId): Ask {
     const live = this.live.get(runId);
     return (query, params) =>
@@ -77,19 +83,19 @@ export class Runs {
         : this.saved.query(runId, query, params);
   }
 
-  /** The answer as JSON text, as the trace's reader wrote it. */
+  /** Runs a query and returns the reader's JSON text unparsed. */
   async queryText<Q extends QueryName>(runId: RunId, query: Q, params: QueryParams<Q>): Promise<string> {
     if (query === 'info') return JSON.stringify(await this.query(runId, query, params));
     return this.saved.queryText(runId, this.live.get(runId)?.traceFile, query, params);
   }
 
-  /** As {@link askerOf}, but the run has the title that somebody gave it since. */
+  /** Runs a query like {@link askerOf}, but `info` has the title that the user gave the run. */
   async query<Q extends QueryName>(runId: RunId, query: Q, params: QueryParams<Q>): Promise<QueryAnswer<Q>> {
     const answer = await this.askerOf(runId)(query, params);
     return query === 'info' ? (this.#titled(answer as TraceInfo) as QueryAnswer<Q>) : answer;
   }
 
-  /** undefined of a saved run that still has the title it was recorded with. */
+  /** Returns a run's current title, or undefined for a saved run that was never renamed. */
   title(runId: RunId): string | undefined {
     return this.live.get(runId)?.title ?? this.saved.title(runId);
   }
@@ -103,12 +109,12 @@ export class Runs {
     return live ? this.live.summary(live) : this.saved.summary(runId);
   }
 
-  /** By whoever may write the trace: its recorder while there is one. */
+  /** Edits a bookmark, through the recorder if the run is live and through a writer process otherwise. */
   bookmark(runId: RunId, change: BookmarkChange): Promise<void> {
     return this.live.get(runId)?.bookmark(change) ?? this.saved.bookmark(runId, change);
   }
 
-  /** Its trace as it is, for a check. */
+  /** Returns the run's trace file for checking. */
   checkable(runId: RunId): Promise<Checkable> {
     const live = this.live.get(runId);
     if (live === undefined) return this.saved.checkable(runId);

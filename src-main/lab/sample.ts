@@ -1,4 +1,4 @@
-/** The recording that comes with the lab: there is something to watch before anything was started. */
+/** The bundled sample recording, which gives a new user something to watch before starting a cluster. */
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { promisify } from 'node:util';
@@ -7,7 +7,9 @@ import type { RunId } from '../api/contract.ts';
 import { resourceFolder } from '../runtime/resources.ts';
 import type { SavedRuns } from './saved-runs.ts';
 
-/** The name says which run it holds, so that one that is here already need not be unpacked. */
+/**
+ * The file name contains the run id, so a sample that is already installed does not have to be decompressed.
+ */
 const PACKED = /^leader-crash\.([0-9a-f-]{36})\.qlab\.br$/;
 const BYTES_MAX = 64 * 2 ** 20;
 const CALLED = 'the sample';
@@ -18,7 +20,7 @@ export function samplesFolder(): string {
   return path.join(resourceFolder(), 'samples');
 }
 
-/** Throws a sentence where it is missing. */
+/** Finds the compressed sample. Throws if it is missing. */
 function packedSample(folder: string): { file: string; runId: RunId } {
   for (const name of readdirSync(folder)) {
     const runId = PACKED.exec(name)?.[1];
@@ -27,7 +29,7 @@ function packedSample(folder: string): { file: string; runId: RunId } {
   throw new Error(`The sample is missing from ${folder}. Install Quorum Lab again.`);
 }
 
-/** The fewest bytes, however long that takes. */
+/** Compresses a sample trace at the highest setting, which is slow. */
 export function packSample(trace: Uint8Array): Buffer {
   return brotliCompressSync(trace, {
     params: {
@@ -48,7 +50,9 @@ export class Sample {
     this.#folder = folder;
   }
 
-  /** Lays it among the traces from elsewhere, unless it is there. One that was deleted comes back. */
+  /**
+   * Installs the sample as an external trace, unless it is already installed. A deleted sample is restored.
+   */
   open(): Promise<RunId> {
     this.#opening ??= this.#open().finally(() => (this.#opening = undefined));
     return this.#opening;
@@ -57,7 +61,7 @@ export class Sample {
   async #open(): Promise<RunId> {
     const { file, runId } = packedSample(this.#folder);
     if (this.#saved.has(runId) && (await this.#saved.summary(runId)).status !== 'refused') return runId;
-    // Whole, and not as a stream: the file may lie in an app's archive.
+    // Read the whole file instead of streaming it, because it may be inside the app archive.
     const trace = await unpack(readFileSync(file), { maxOutputLength: BYTES_MAX });
     return (await this.#saved.receive(CALLED, once(trace), BYTES_MAX, trace.length)).runId;
   }

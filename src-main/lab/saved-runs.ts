@@ -1,4 +1,4 @@
-/** Traces on disk: those of the data root, and those opened from elsewhere. */
+/** Manages the traces on disk, both those in the data folder and external ones. */
 import { existsSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import type { IncomingTrace, RunId, RunSummary, Verification } from '../api/contract.ts';
@@ -36,7 +36,7 @@ export class SavedRuns {
   readonly #copies: CopiesUnderWay;
   readonly recordings: Recordings;
 
-  /** `changed`: the list of runs is another one now, or a part of it has come further. */
+  /** @param changed Called when the list of runs changes, or a copy or verification advances. */
   constructor(root: DataRoot, reaper: Reaper, changed: () => void = () => undefined) {
     this.#root = root;
     this.#reaper = reaper;
@@ -54,7 +54,7 @@ export class SavedRuns {
     );
   }
 
-  /** Traces that are being copied into the data root. */
+  /** The traces that are being copied into the data folder. */
   get incoming(): IncomingTrace[] {
     return this.#copies.list;
   }
@@ -75,8 +75,8 @@ export class SavedRuns {
   }
 
   /**
-   * The run's trace file for somebody who writes into it (bookmarks, a migration): never one that is shared with an original elsewhere.
-   * Its reader is let go of. Rejects when the run is not here or cannot be written.
+   * Returns a run's trace file for writing, making sure that it is not linked to an external original. Closes
+   * the run's reader. Rejects if the run does not exist or cannot be written.
    */
   async writableTrace(runId: RunId): Promise<string> {
     const file = this.fileOf(runId);
@@ -87,19 +87,25 @@ export class SavedRuns {
     return this.#foreign.isLinked(runId) ? this.#whileClosed(runId, writable) : writable();
   }
 
-  /** For a process that reads its whole trace. Rejects when the run is not here or its trace cannot be opened. */
+  /**
+   * Returns a run's trace file for a process that reads all of it. Rejects if the run does not exist or
+   * cannot be opened.
+   */
   async checkable(runId: RunId): Promise<Checkable> {
-    // What the spools of a run that was cut off still hold is taken in when its trace is asked anything.
+    // Any query first recovers an interrupted trace from its spools.
     await this.query(runId, 'info', {});
     return { file: this.fileOf(runId), name: this.#nameOf(runId), foreign: this.#isForeign(runId) };
   }
 
-  /** Summaries of all known runs but those in `except`, newest first. A trace that cannot be opened is listed with its reason. */
+  /**
+   * Returns the summaries of all runs except those in `except`, newest first. A trace that cannot be opened
+   * is listed with its error.
+   */
   async list(except: ReadonlySet<RunId>): Promise<RunSummary[]> {
     const own = readdirSync(this.#root.runs).filter((runId) => existsSync(traceFileOf(this.folderOf(runId))));
     const runs = [...new Set([...own, ...this.#foreign.runs()])].filter((runId) => !except.has(runId));
     const summaries: RunSummary[] = [];
-    // One after the other: each unknown one costs a process.
+    // Load them one at a time, because each uncached summary needs a reader process.
     for (const runId of runs) summaries.push(await this.summary(runId));
     return summaries.sort((a, b) => b.startedAt.localeCompare(a.startedAt));
   }
@@ -129,7 +135,11 @@ export class SavedRuns {
     return this.#readers.ask(runId, this.fileOf(runId), 'fold', (reader) => reader.query(query, params));
   }
 
-  /** The answer as JSON text. @param liveFile of a trace that is still being recorded */
+  /**
+   * Runs a query and returns the result as JSON text.
+   *
+   * @param liveFile The path of the trace if it is still being recorded.
+   */
   async queryText<Q extends QueryName>(
     runId: RunId,
     liveFile: string | undefined,
@@ -141,7 +151,7 @@ export class SavedRuns {
     return this.#readers.ask(runId, file, how, (reader) => reader.queryText(query, params));
   }
 
-  /** Queries a trace that is still being recorded by its path. */
+  /** Queries a live trace, given its path. */
   async queryFile<Q extends QueryName>(
     runId: RunId,
     file: string,
@@ -152,8 +162,8 @@ export class SavedRuns {
   }
 
   /**
-   * Opens a trace from anywhere on this machine; one of elsewhere is copied into the data root first. Rejects with a sentence
-   * when it cannot be shown.
+   * Opens any local trace file. An external one is first copied into the data folder. Rejects with a
+   * user-facing message if it cannot be opened.
    */
   async openFile(file: string): Promise<RunSummary> {
     const absolute = path.resolve(file);
@@ -170,17 +180,18 @@ export class SavedRuns {
   }
 
   /**
-   * Changes the bookmarks of a trace that is recorded no more, in its file; of one from elsewhere in the copy that is kept here.
-   * Rejects with a sentence when it cannot be.
+   * Edits the bookmarks of a finished trace. For an external trace, only the private copy changes. Rejects
+   * with a user-facing message on failure.
    */
   async bookmark(runId: RunId, change: BookmarkChange): Promise<void> {
-    // A cut-off trace is folded, and a file that is none refused, before anything is written to it.
+    // Query first, so that an interrupted trace is recovered and an invalid file is rejected before any
+    // write.
     await this.query(runId, 'bookmarks', {});
     await writeBookmark(await this.writableTrace(runId), runId, change, this.#reaper);
     this.#readers.forget(runId);
   }
 
-  /** Takes in a trace that a window sends. `ofBytes`: how much will come, 0 where that is not known. */
+  /** Receives an uploaded trace. `ofBytes` is the expected size, or 0 if unknown. */
   async receive(
     name: string,
     chunks: AsyncIterable<Uint8Array>,
@@ -189,7 +200,7 @@ export class SavedRuns {
   ): Promise<RunSummary> {
     const incoming = await this.#copies.show(name, (progress) =>
       this.#foreign.receive(counted(chunks, ofBytes, progress), bytesMax).catch((error: Error) => {
-        // The window knows the file by its own name, not by the place it was put.
+        // Show the user's own file name instead of the temporary path.
         error.message = error.message.replaceAll(
           new RegExp(`${escaped(this.#root.foreign)}\\S*run\\.qlab`, 'g'),
           name,
@@ -200,7 +211,7 @@ export class SavedRuns {
     return this.#settle(incoming, name, undefined, undefined);
   }
 
-  /** Moves a run to the trash; the original of a trace from elsewhere stays where it is. */
+  /** Moves a run to the trash. The original of an external trace is not touched. */
   remove(runId: RunId): Promise<void> {
     return this.#whileClosed(runId, () => {
       for (const folder of [this.folderOf(runId), path.dirname(this.#foreign.fileOf(runId))]) {
@@ -213,7 +224,9 @@ export class SavedRuns {
     });
   }
 
-  /** Ends the run's reader: its file has changed, or nobody looks at it any more. What it was asked is still answered. */
+  /**
+   * Closes the run's reader after its pending queries, because the file has changed or is no longer needed.
+   */
   forget(runId: RunId): void {
     this.#readers.forget(runId);
   }
@@ -230,11 +243,14 @@ export class SavedRuns {
     });
   }
 
-  /** A cut-off trace of ours first takes in what its spools still hold; one from elsewhere is verified meanwhile. */
+  /**
+   * Opens a reader. An interrupted local trace is recovered first, and an external one is verified in the
+   * background.
+   */
   async #openReader(runId: RunId, file: string, how: Opening): Promise<ReaderProcess> {
     if (file === this.#foreign.fileOf(runId)) return this.#openForeign(runId, file);
     const spoolFolder = path.join(this.folderOf(runId), 'spool');
-    // While its lab lives, a recorder that died is started again by it.
+    // Do not recover a trace whose lab is still running, because that lab restarts its own recorder.
     if (how === 'fold' && existsSync(spoolFolder) && !this.recordings.isRecorded(runId)) {
       await foldCutOffTrace(file, spoolFolder, this.#reaper);
     }
@@ -255,12 +271,15 @@ export class SavedRuns {
     return reader;
   }
 
-  /** A private copy of an earlier version; never its original, should they still be one file. */
+  /** Migrates a private copy from an earlier version, unlinking it from its original first. */
   async #bringToThisVersion(file: string, name: string): Promise<void> {
     if (isOfEarlierVersion(file)) await migrateTrace(await this.#foreign.unshared(file), name, this.#reaper);
   }
 
-  /** Asks what came in which run it holds, and gives it its place. One that cannot be shown leaves nothing behind. */
+  /**
+   * Reads the run id of a staged trace and moves it to its final folder. A trace that cannot be opened is
+   * removed.
+   */
   async #settle(
     incoming: Incoming,
     name: string,
@@ -277,7 +296,7 @@ export class SavedRuns {
         await reader.close();
       }
       const { runId } = summary;
-      // A copy of a run of ours: that one knows more.
+      // This is a copy of a local run, so use the local one, which has more information.
       if (existsSync(traceFileOf(this.folderOf(runId)))) return await this.summary(runId);
       return await this.#whileClosed(runId, () => {
         this.#readers.forgive(runId);
@@ -312,7 +331,7 @@ export class SavedRuns {
     };
   }
 
-  /** The name by which the user knows its trace. */
+  /** Returns the name to use for a trace in messages. */
   #nameOf(runId: RunId): string {
     return this.#catalogue.elsewhere(runId) ?? `the trace ${this.#catalogue.title(runId) ?? runId}`;
   }

@@ -1,4 +1,4 @@
-/** How the scenario of a run came out: a note beside its trace, for the windows. */
+/** Stores a scenario's verdict in a file next to its trace, for the UI. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
@@ -23,7 +23,7 @@ export function keepVerdict(folder: string, result: ScenarioResult, bug?: Plante
   writeFileSync(noteIn(folder), JSON.stringify({ ...verdictOf(result), planted }));
 }
 
-/** undefined where no scenario was judged, or its note cannot be read. */
+/** Reads a run's verdict. Returns undefined if there is none or it cannot be read. */
 export function verdictIn(folder: string): ScenarioVerdict | undefined {
   const file = noteIn(folder);
   if (!existsSync(file)) return undefined;

@@ -1,4 +1,4 @@
-/** What comes with the lab, as a window lists it. */
+/** Lists the bundled profiles, scenarios and published curves for the UI. */
 import type { ProfileSummary, ScenarioSummary } from '../api/contract.ts';
 import type { PublishedCurves } from '../experiments/model/results.ts';
 import { listProfiles } from '../scenarios/profile.ts';
@@ -16,10 +16,13 @@ export function profileSummaries(): ProfileSummary[] {
   }));
 }
 
-/** Read once: the lab answers nobody meanwhile, and Home asks each time that it is shown. */
+/** Cached, because reading the scenarios blocks the lab, and Home requests them every time it is shown. */
 let scenarios: ScenarioSummary[] | undefined;
 
-/** Scenarios of planted bugs are titled by what happens in them: their names would say what there is to find. */
+/**
+ * Lists the bundled scenarios. Those with planted bugs are titled by what happens, because their names would
+ * reveal the bug.
+ */
 export function scenarioSummaries(): ScenarioSummary[] {
   scenarios ??= [
     ...shippedHeads(''),
@@ -39,7 +42,7 @@ function protocolRank({ cluster }: ScenarioHead): number {
   return PROTOCOL_IDS.indexOf(cluster.protocol ?? 'raft');
 }
 
-/** Curves that others have published. */
+/** Lists the curves that others have published. */
 export function publishedCurves(): PublishedCurves[] {
   return publications().map((name) => {
     const { curves, ...about } = publication(name);

@@ -1,4 +1,4 @@
-/** Starts runs once more: on processes as a live run, in the simulation to its end. */
+/** Starts reruns, either as a live run on real processes or simulated to the end. */
 import type { AgainAnswer, AgainAsked, RunId } from '../api/contract.ts';
 import type { Reaper } from '../cluster/reaper.ts';
 import { simulateApart } from '../scenarios/fork.ts';
@@ -12,7 +12,7 @@ import { keepVerdict } from './scenario-verdict.ts';
 export class Reruns {
   readonly #runs: Runs;
   readonly #reaper: Reaper;
-  /** Controllers of the runs that are being prepared or simulated, with the run that each repeats. */
+  /** The abort controller of each rerun in progress, with the id of its original run. */
   readonly #underWay = new Map<AbortController, RunId>();
 
   constructor(runs: Runs, reaper: Reaper) {
@@ -20,7 +20,10 @@ export class Reruns {
     this.#reaper = reaper;
   }
 
-  /** Rejects with a sentence where it cannot be; nothing has begun or been stopped then. */
+  /**
+   * Starts a rerun. If it is not possible, rejects with a user-facing message before anything is started or
+   * stopped.
+   */
   async start(asked: AgainAsked): Promise<AgainAnswer> {
     const controller = new AbortController();
     this.#underWay.set(controller, asked.runId);
@@ -31,7 +34,7 @@ export class Reruns {
     }
   }
 
-  /** Ends simulations that repeat the run; a cluster that has been started goes on. */
+  /** Cancels the simulated reruns of a run. A cluster that has already started keeps running. */
   cancel(runId: RunId): void {
     for (const [controller, first] of this.#underWay) if (first === runId) controller.abort();
   }
@@ -41,7 +44,7 @@ export class Reruns {
     const runs = this.#runs;
     const { run, notes } = await prepareAgain(runs.askerOf(first), asked, runs.title(first));
     if (signal.aborted) throw new Error('It was cancelled before anything began.');
-    // A simulation beside a cluster would disturb its timers, as another cluster would.
+    // A simulation would affect a live cluster's timing just as a second cluster would.
     if (runs.live.has(first)) await runs.live.stop(first, 'it was run again');
     if (run.kind === 'simulation') return { runId: await this.#simulate(run, signal), live: false, notes };
     const { runId } = await runs.start({ ...run.plan, ...limitsOf(asked) }, 0);

@@ -1,8 +1,11 @@
-/** One subscription of a window: the latest snapshot wins, at most 30 a second, the next only after the last was taken. */
+/**
+ * The minimum interval of a subscription. Only the latest snapshot is sent, and only after the previous one
+ * was received.
+ */
 
 const INTERVAL_MS_MIN = 1000 / 30;
 
-/** How long a window may wait for a snapshot after the one before. */
+/** Returns the minimum delay between two snapshots. */
 export type Pace<T> = (before: T, after: T) => number;
 
 export class SnapshotStream<T> {
@@ -14,7 +17,7 @@ export class SnapshotStream<T> {
   #timer: NodeJS.Timeout | undefined;
   #closed = false;
 
-  /** @param push resolves when the window has taken the snapshot */
+  /** @param push Sends a snapshot, and resolves once the UI has received it. */
   constructor(push: (snapshot: T) => Promise<void>, pace: Pace<T> = () => 0) {
     this.#push = push;
     this.#pace = pace;

@@ -1,4 +1,4 @@
-/** What windows are told as it changes: the streams of the API. */
+/** Implements the API's streams, which push changes to the UI. */
 import type { StreamName, StreamSnapshot } from '../api/contract.ts';
 import type { ParsedSubscription } from '../api/schemas.ts';
 import type { Experiments } from './experiments.ts';
@@ -15,15 +15,15 @@ export interface StreamSources {
   readonly experiments: Experiments;
 }
 
-/** A window that subscribed to something. */
+/** A window that has subscribed to a stream. */
 export interface Subscriber {
-  /** Resolves when the window has taken the snapshot. */
+  /** Sends a snapshot, and resolves once the window has received it. */
   readonly push: (snapshot: unknown) => Promise<void>;
-  /** Nothing more will come, for this reason. */
+  /** Called with the reason when the stream ends. */
   readonly ended: (reason: string) => void;
 }
 
-/** Returns a function that ends the subscription. */
+/** Subscribes to a stream. Returns a function that unsubscribes. */
 export function subscribe(
   { runs, checks, transfers, experiments }: StreamSources,
   subscription: ParsedSubscription,
@@ -65,7 +65,7 @@ export function subscribe(
   }
 }
 
-/** Tells snapshots until the function that it returns is called, or until it says why there are no more. */
+/** Emits snapshots until the returned function is called, or until it calls `end` with a reason. */
 type Watch<S extends StreamName> = (
   tell: (snapshot: StreamSnapshot<S>) => void,
   end: (reason: string) => void,

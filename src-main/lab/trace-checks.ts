@@ -1,4 +1,7 @@
-/** Checks of traces for windows that look at them: one process a run, ended when the last of them looks away. What came out is kept. */
+/**
+ * Checks traces for the UI, with one process per run. The process stops when its last subscriber leaves, and
+ * results are cached.
+ */
 import type { CheckSnapshot, RunId } from '../api/contract.ts';
 import { parseValue } from '../checks/histories/values.ts';
 import type { TraceCheck } from '../checks/model/verdict.ts';
@@ -6,24 +9,24 @@ import { checkTraceFile, type CheckingOptions } from '../cluster/checking.ts';
 import type { Reaper } from '../cluster/reaper.ts';
 import { fingerprint } from './catalogue.ts';
 
-/** A trace to be checked. */
+/** A trace to check. */
 export interface Checkable {
   readonly file: string;
-  /** What messages call it. */
+  /** The name to use in messages. */
   readonly name: string;
-  /** It was recorded elsewhere, and nothing in it is believed. */
+  /** True if the trace is external and therefore untrusted. */
   readonly foreign: boolean;
 }
 
 export interface CheckWatcher {
   tell(snapshot: CheckSnapshot): void;
-  /** It came to nothing, for this reason. */
+  /** Called with the reason if the check fails. */
   failed(reason: string): void;
 }
 
 interface Checking {
   readonly runId: RunId;
-  /** The value that its history began with, where somebody said so. */
+  /** The initial value of an imported history, if the user gave one. */
   readonly initial: string | undefined;
   readonly watchers: Set<CheckWatcher>;
   readonly aborted: AbortController;
@@ -42,7 +45,7 @@ export class TraceChecks {
   readonly #running = new Set<Checking>();
   /** Checker processes that have not exited yet, including aborted ones. Each promise settles when its process exits. */
   readonly #processes = new Map<Promise<TraceCheck>, RunId>();
-  /** By the state of the file that was checked, the one looked at last at the end. */
+  /** Cached results with the fingerprint of the checked file, least recently used first. */
   readonly #known = new Map<RunId, Known>();
 
   constructor(reaper: Reaper) {
@@ -50,8 +53,10 @@ export class TraceChecks {
   }
 
   /**
-   * Tells how far the check is and what it says, until the returned function is called. `find` names the trace, or throws a sentence.
-   * @param initial the value that an imported history began with
+   * Reports a check's progress and result to `watcher`. Returns a function that unsubscribes.
+   *
+   * @param find Returns the trace, or rejects with a user-facing message.
+   * @param initial The initial value of an imported history.
    */
   watch(runId: RunId, find: () => Promise<Checkable>, watcher: CheckWatcher, initial?: string): () => void {
     const checking =
@@ -89,7 +94,7 @@ export class TraceChecks {
     this.#running.add(checking);
     this.#check(find, checking).then(
       (check) => {
-        // Who asks from now on may be told of more.
+        // Later subscribers start a new check, because the trace may have grown.
         this.#running.delete(checking);
         this.#tell(checking, { phase: 'orders', share: 1, check });
       },
@@ -150,7 +155,9 @@ export class TraceChecks {
   }
 }
 
-/** Differs once anything was written to the trace; of one that is being recorded its write-ahead log grows first. */
+/**
+ * Returns a fingerprint that changes with any write to the trace, including writes to its write-ahead log.
+ */
 function printOf(file: string): string {
   return JSON.stringify([fingerprint(file), fingerprint(`${file}-wal`)]);
 }

@@ -1,46 +1,48 @@
-/** The reader processes of traces that are looked at: one a run, and only a few at a time. */
+/** A small pool of reader processes, with one per open run. */
 import type { RunId } from '../api/contract.ts';
 import type { ReaderProcess } from '../cluster/reader-process.ts';
 
 const READER_IDLE_MS = 60_000;
 const READERS_MAX = 4;
 
-/** fold: what the spools of a cut-off trace still hold is taken in first. */
+/** How to open a trace. `fold` first recovers an interrupted trace from its spools. */
 export type Opening = 'fold' | 'as it is';
 
 interface OpenReader {
   readonly runId: RunId;
   reader: Promise<ReaderProcess>;
-  /** The reader has opened the trace. */
+  /** True once the reader has opened the trace. */
   ready: boolean;
   /** Resolved when the process has exited, or could not be started. */
   readonly exit: PromiseWithResolvers<undefined>;
   idle: NodeJS.Timeout | undefined;
-  /** Questions under way. */
+  /** The number of queries in flight. */
   asked: number;
-  /** No more questions go to it; it ends with the last one under way. */
+  /** True if the reader accepts no new queries and will exit after the pending ones. */
   forgotten: boolean;
-  /** It had to be ended, and that is counted: once, however many waited for its answers. */
+  /**
+   * True if the reader was killed for exceeding a limit. It counts once, however many queries were waiting.
+   */
   exceeded: boolean;
 }
 
 export class TraceReaders {
   readonly #open: (runId: RunId, file: string, how: Opening) => Promise<ReaderProcess>;
-  /** The one asked longest ago first: it makes room for others. */
+  /** The open readers, least recently used first. */
   readonly #readers = new Map<RunId, OpenReader>();
   /** Every reader whose process has not exited yet, including forgotten ones. */
   readonly #alive = new Set<OpenReader>();
   /** Runs whose file is being moved or replaced. New queries wait for the promise, which never rejects. */
   readonly #locks = new Map<RunId, Promise<unknown>>();
-  /** How often a reader of the run had to be ended. */
+  /** How many times each run's reader was killed for exceeding a limit. */
   readonly #excesses = new Map<RunId, number>();
 
-  /** `open` brings up a reader of the file, or rejects with a sentence. */
+  /** @param open Starts a reader for a file, or rejects with a user-facing message. */
   constructor(open: (runId: RunId, file: string, how: Opening) => Promise<ReaderProcess>) {
     this.#open = open;
   }
 
-  /** Puts a question to the run's reader, which is opened if there is none. */
+  /** Runs a query on the run's reader, starting one if necessary. */
   async ask<T>(
     runId: RunId,
     file: string,
@@ -65,22 +67,24 @@ export class TraceReaders {
       open.asked--;
       if (open.forgotten && open.asked === 0) end(open);
     }
-    // It ended (a query too long, a kill from outside): the next question gets a new one.
+    // The reader has exited, after a timeout or an external kill, so retry with a new one.
     if (this.#readers.get(runId) === open) this.forget(runId);
     return this.ask(runId, file, how, question);
   }
 
-  /** How often readers of the run took so much time or memory that they had to be ended. */
+  /** Returns how many times the run's readers were killed for using too much time or memory. */
   excessesOf(runId: RunId): number {
     return this.#excesses.get(runId) ?? 0;
   }
 
-  /** The run is opened anew, and its readers are given another try. */
+  /** Resets that count when the user opens the run again. */
   forgive(runId: RunId): void {
     this.#excesses.delete(runId);
   }
 
-  /** Ends the run's reader: its file has changed, or nobody looks at it any more. What it was asked is still answered. */
+  /**
+   * Closes the run's reader after its pending queries, because the file has changed or is no longer needed.
+   */
   forget(runId: RunId): void {
     const open = this.#readers.get(runId);
     if (!open) return;
@@ -105,7 +109,10 @@ export class TraceReaders {
     }
   }
 
-  /** Ends every reader and waits for its exit. It does not wait for a reader that is still opening its trace, which can take minutes. */
+  /**
+   * Stops every reader and waits for it to exit. It does not wait for a reader that is still opening its
+   * trace, which can take minutes.
+   */
   async close(): Promise<void> {
     for (const runId of [...this.#readers.keys()]) this.forget(runId);
     for (const open of this.#alive) end(open);
