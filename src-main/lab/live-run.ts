@@ -133,7 +133,7 @@ export class LiveRun {
           frozen.abort();
           void standsStill.then((refused) => {
             if (refused !== undefined && run.#isAdrift)
-              events.scenarioEnded(`The cluster could not be frozen at a finding of ${rule}: ${refused}`);
+              events.scenarioEnded(`Could not freeze the cluster at a violation of ${rule}: ${refused}`);
           });
         },
         recordingFailed: (error) => events.recordingFailed(error),
@@ -295,5 +295,5 @@ export class LiveRun {
  */
 function complaintOf(expectations: readonly MetExpectation[]): string | undefined {
   const unmet = expectations.find(({ met }) => !met);
-  return unmet && `Not as the scenario expects: ${unmet.text}; ${unmet.measured}.`;
+  return unmet && `An expectation of the scenario failed: ${unmet.text}; ${unmet.measured}.`;
 }

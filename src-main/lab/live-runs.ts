@@ -67,7 +67,7 @@ export class LiveRuns {
     if (this.#runs.size + this.#starting.size > 0) {
       const running = [...this.#runs.values()][0];
       throw new Error(
-        `${running ? `"${running.title}" is running` : 'Another run is starting'}. Stop it first: two clusters on one machine disturb each other's timers.`,
+        `${running ? `"${running.title}" is running` : 'Another run is starting'}. Stop it first, because two clusters on one machine affect each other's timing.`,
       );
     }
   }
@@ -136,7 +136,7 @@ export class LiveRuns {
       changed: () => this.#told.changed(),
       scenarioEnded: (error) => {
         if (error) this.#told.failed(error);
-        void this.stop(runId, error ?? 'the scenario was over').catch((failure: Error) =>
+        void this.stop(runId, error ?? 'the scenario finished').catch((failure: Error) =>
           this.#told.failed(failure.message),
         );
       },

@@ -34,8 +34,8 @@ export function pageFolder(): string {
   if (!existsSync(path.join(folder, 'index.html'))) {
     throw new Error(
       isCheckout()
-        ? 'The window has not been built yet. Run `npm run build` once, or `npm start`, which builds it.'
-        : `The window is missing from ${folder}. Install Quorum Lab again.`,
+        ? 'The UI has not been built yet. Run `npm run build`, or `npm start`, which builds it.'
+        : `The UI files are missing from ${folder}. Reinstall Quorum Lab.`,
     );
   }
   return folder;

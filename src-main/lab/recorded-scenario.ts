@@ -21,7 +21,7 @@ export async function recordedScenario(ask: Ask, title?: string, by?: ProtocolId
   const info = await ask('info', {});
   if (!profileNames().includes(info.profile))
     throw new Error(
-      `This run has the profile "${info.profile}", which this lab does not have, so no scenario can be written from it.`,
+      `Cannot create a scenario from this run, because its profile "${info.profile}" is not available.`,
     );
   const { bug } = info.options as { readonly bug?: string };
   const profile = readProfile(info.profile, by ?? (isProtocol(info.protocol) ? info.protocol : undefined));

@@ -143,9 +143,10 @@ export class Recordings {
     }
     if (await hasTrace(note)) {
       if (!note.temporary) return;
-      tell(`${note.traceFile}: its run was cut off; taking in what was not recorded yet.`);
+      tell(`${note.traceFile}: the run was interrupted; recovering its remaining events.`);
       await this.#finish(dead, reaper);
-      if (existsSync(note.folder)) tell(`That could not be done yet; it waits in ${note.folder}.`);
+      if (existsSync(note.folder))
+        tell(`Recovery is not possible yet. The remaining events are kept in ${note.folder}.`);
     } else if (existsSync(path.dirname(note.traceFile))) {
       // Spools are useless without their trace.
       if (note.temporary || path.dirname(note.folder) === path.resolve(runs))
@@ -244,13 +245,13 @@ async function settleOlder(note: Note, tell: (text: string) => void): Promise<vo
   }
   const wasMoved = existsSync(older);
   if (wasMoved && existsSync(traceFile) && !(await hasTrace(note))) {
-    tell(`The older trace of ${traceFile} is now ${older}: a run that was to replace it was killed.`);
+    tell(`The previous ${traceFile} is now at ${older}, because the run that was replacing it was killed.`);
     return;
   }
   putBack(traceFile, older);
   if (wasMoved)
     tell(
-      `${traceFile} is the older trace again: the run that was to replace it was killed before it had started.`,
+      `Restored the previous ${traceFile}, because the run that was replacing it was killed before it started.`,
     );
 }
 

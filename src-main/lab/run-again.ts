@@ -51,7 +51,7 @@ export async function prepareAgain(ask: Ask, asked: AgainAsked, title?: string):
   if (!isProtocol(from)) throw new Error(`This lab cannot run ${protocolName(from)}.`);
   if (info.forkedFrom !== null)
     throw new Error(
-      `This run goes on from a moment of “${info.forkedFrom.title}”, and another one cannot begin there. Run that one again.`,
+      `This run is a fork of “${info.forkedFrom.title}” and cannot be run again by itself. Run the original again instead.`,
     );
   const replay = replayOf(info);
   const { seed } = replay?.kind === 'schedule' ? replay.schedule : info;
@@ -83,7 +83,8 @@ async function ofScenario(
   const { options, leftOut } =
     profile === info.profile ? takenOver(given, from, protocol, profile) : beginning;
   const flaw = flawOfOptions(protocol, options, info.nodes.length);
-  if (flaw !== undefined) throw new Error(`It cannot be run with ${protocolName(protocol)}: ${flaw.text}.`);
+  if (flaw !== undefined)
+    throw new Error(`This run cannot be repeated with ${protocolName(protocol)}: ${flaw.text}.`);
   const header = runHeader({
     ...{ title: againTitle(info, protocol), protocol, profile, options, seed, scenario: text },
     nodes: scenario.cluster.nodes,
@@ -91,7 +92,7 @@ async function ofScenario(
   });
   const said = leftOutWords({ protocol, leftOut });
   const notes = [
-    ...(isByHand ? ['What was done to it by hand is done again, at the same times.'] : []),
+    ...(isByHand ? ['The commands that were entered by hand are repeated at the same times.'] : []),
     ...(said === undefined ? [] : [`${said}.`]),
   ];
   const plan = { ...other, nodes: header.nodes.length, notes };
@@ -149,7 +150,7 @@ function optionsIn({ options, protocol }: TraceInfo): { bug?: string; options: P
 /** Prepares the rerun of a random schedule, which defines its own options. */
 function ofSchedule(info: TraceInfo, schedule: Schedule, { protocol, profile, seed }: Other): PreparedAgain {
   if (profile !== info.profile)
-    throw new Error(`“${info.title}” is a random schedule, which has options of its own and no profile.`);
+    throw new Error(`“${info.title}” is a random schedule. It has its own options and cannot use a profile.`);
   const name = protocolName(protocol);
   const flaw = flawOfSchedule(schedule, protocol);
   if (flaw !== undefined) throw new Error(`“${info.title}” cannot be run with ${name}: ${flaw}.`);
@@ -171,7 +172,7 @@ function ofSchedule(info: TraceInfo, schedule: Schedule, { protocol, profile, se
 }
 
 function lacksBug(bug: string): string {
-  return `its planted bug ${bug} breaks a rule that this protocol does not have`;
+  return `its planted bug, ${bug}, breaks a rule that this protocol does not have`;
 }
 
 /** Describes the first part of a schedule that the protocol does not support. */

@@ -59,7 +59,7 @@ export function planOwnScenario(file: string, given: string): RunPlan {
   const { scenario, text } = readScenarioText(file, given);
   if (!scenario.engines.includes('process'))
     throw new Error(
-      `${file}: "${scenario.title}" runs in the simulation only: ${commandText(`run ${file} --engine simulation`)}.`,
+      `${file}: "${scenario.title}" runs only in the simulation. Use ${commandText(`run ${file} --engine simulation`)}.`,
     );
   assertRunsHere(scenario, { file, text });
   return planOf(scenario, text);
@@ -72,7 +72,7 @@ export function planExercise(exercise: Exercise, shown: boolean): RunPlan {
   assertRunsHere(solved);
   if (!shown) return { ...planOf(preparationOf(exercise)), exercise };
   const { header, ...plan } = planOf(solved);
-  return { ...plan, header: { ...header, title: `${exercise.title}, shown` }, exercise };
+  return { ...plan, header: { ...header, title: `${exercise.title} (demonstration)` }, exercise };
 }
 
 /** @param text The scenario's source, stored in the trace so that the run can be repeated. */

@@ -26,7 +26,7 @@ function packedSample(folder: string): { file: string; runId: RunId } {
     const runId = PACKED.exec(name)?.[1];
     if (runId !== undefined) return { file: path.join(folder, name), runId };
   }
-  throw new Error(`The sample is missing from ${folder}. Install Quorum Lab again.`);
+  throw new Error(`The sample is missing from ${folder}. Reinstall Quorum Lab.`);
 }
 
 /** Compresses a sample trace at the highest setting, which is slow. */

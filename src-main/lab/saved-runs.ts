@@ -24,7 +24,7 @@ import { traceFileOf } from './run-folder.ts';
 
 const EXCESSES_MAX = 2;
 const STILL_RECORDED =
-  'still being recorded by another lab: this is how it stood when it was opened. Open the file again for more.';
+  'another Quorum Lab process is still recording this run, and this is its state when you opened it. Open the file again to see newer events.';
 
 export class SavedRuns {
   readonly #root: DataRoot;
@@ -71,7 +71,7 @@ export class SavedRuns {
     const own = traceFileOf(this.folderOf(runId));
     if (existsSync(own)) return own;
     if (this.#foreign.has(runId)) return this.#foreign.fileOf(runId);
-    throw new Error(`There is no run ${runId} here. It may have been deleted; open its trace file again.`);
+    throw new Error(`The run ${runId} was not found. It may have been deleted; open its trace file again.`);
   }
 
   /**
@@ -261,10 +261,10 @@ export class SavedRuns {
     const name = this.#nameOf(runId);
     if (this.#readers.excessesOf(runId) >= EXCESSES_MAX)
       throw new Error(
-        `${name} is damaged, or made to do harm: its readers took too much time or memory ${EXCESSES_MAX} times. Open it again to try once more.`,
+        `${name} is damaged or malicious: reading it exceeded the time or memory limit ${EXCESSES_MAX} times. Open it again to retry.`,
       );
     if (this.#foreign.isLinked(runId) && !this.#catalogue.isUnchanged(runId, file))
-      throw new Error(`${name} was changed since it was opened here. Open it again.`);
+      throw new Error(`${name} has changed since you opened it. Open it again.`);
     await this.#bringToThisVersion(file, name);
     const reader = await ReaderProcess.open(file, this.#reaper, { foreign: true, name });
     if (this.#catalogue.verified(runId) === undefined) this.#verifications.want(runId, file);
@@ -327,7 +327,7 @@ export class SavedRuns {
     if (known.problems.length === 0) return { state: 'sound' };
     return {
       state: 'damaged',
-      text: `damaged: ${known.problems.join('; ')}. What is shown may be incomplete.`,
+      text: `damaged: ${known.problems.join('; ')}. The displayed data may be incomplete.`,
     };
   }
 

@@ -53,8 +53,8 @@ export function verdictOf({
     ...(wrong.length > 0 || !interrupted
       ? [`Not as expected: ${wrong.join('; ') || 'the trace has gaps'}.`]
       : []),
-    ...(interrupted ? ['It was ended before its steps were done.'] : []),
-    ...(unjudged.length > 0 ? [`Not judged: ${unjudged.map(({ text }) => text).join('; ')}.`] : []),
+    ...(interrupted ? ['The run was stopped before all steps had finished.'] : []),
+    ...(unjudged.length > 0 ? [`Not evaluated: ${unjudged.map(({ text }) => text).join('; ')}.`] : []),
   ];
   const [first] = unmet
     .flatMap(({ text, atMs }) => (atMs === undefined ? [] : [{ text, atNs: Math.round(atMs * 1e6) }]))
@@ -63,7 +63,7 @@ export function verdictOf({
 }
 
 function asExpected(expectations: number, findings: number): string {
-  if (findings > 0) return 'A rule was broken, as the scenario expects.';
-  if (expectations === 0) return 'Done; it expects nothing.';
-  return expectations === 1 ? 'Its expectation was met.' : `All ${expectations} expectations were met.`;
+  if (findings > 0) return 'A rule was violated, as the scenario expects.';
+  if (expectations === 0) return 'Finished. The scenario has no expectations.';
+  return expectations === 1 ? 'The expectation was met.' : `All ${expectations} expectations were met.`;
 }

@@ -43,7 +43,7 @@ export class Reruns {
     const { runId: first } = asked;
     const runs = this.#runs;
     const { run, notes } = await prepareAgain(runs.askerOf(first), asked, runs.title(first));
-    if (signal.aborted) throw new Error('It was cancelled before anything began.');
+    if (signal.aborted) throw new Error('The rerun was cancelled before it started.');
     // A simulation would affect a live cluster's timing just as a second cluster would.
     if (runs.live.has(first)) await runs.live.stop(first, 'it was run again');
     if (run.kind === 'simulation') return { runId: await this.#simulate(run, signal), live: false, notes };

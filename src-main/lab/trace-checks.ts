@@ -73,7 +73,7 @@ export class TraceChecks {
   /** Call this before the run's file is closed, moved or removed. Resolves when no checker has the file open. */
   async drop(runId: RunId): Promise<void> {
     for (const checking of [...this.#running])
-      if (checking.runId === runId) this.#fail(checking, 'The run ended while it was checked.');
+      if (checking.runId === runId) this.#fail(checking, 'The run ended while it was being checked.');
     this.#known.delete(runId);
     await Promise.allSettled([...this.#processes].flatMap(([exit, of]) => (of === runId ? [exit] : [])));
   }
