@@ -1,4 +1,4 @@
-/** Exports and imports under way: each in a process of its own, watched by the windows, and ended by them if they like. */
+/** Manages exports and imports. Each runs in its own process, and the UI can watch or cancel it. */
 import { randomBytes } from 'node:crypto';
 import { closeSync, existsSync, openSync, readSync, statSync } from 'node:fs';
 import path from 'node:path';
@@ -15,11 +15,11 @@ import type { DataRoot } from './data-root.ts';
 import type { LabHost } from './host.ts';
 import type { Checkable } from './trace-checks.ts';
 
-/** More at once would only slow each other down. */
+/** More concurrent transfers would only slow each other down. */
 const TRANSFERS_MAX = 4;
 const SQLITE_MAGIC = 'SQLite format 3\0';
 
-/** A file, and what its user calls it. */
+/** A file path, with the name that the user knows it by. */
 export interface NamedFile {
   readonly file: string;
   readonly name: string;
@@ -31,15 +31,15 @@ interface Download {
 }
 
 /**
- * What is no trace by its name nor by its first bytes, or a folder that a test tool stored: to be imported, not opened. A file that cannot be
- * read is left to be opened.
+ * True if a path must be imported instead of opened: it is a folder from a test tool, or neither its name nor
+ * its header marks it as a trace. Returns false for an unreadable file, so that opening it reports the error.
  */
 export function isForeign(file: string, name = file): boolean {
   const head = Buffer.alloc(SQLITE_MAGIC.length);
   try {
     const stats = statSync(file);
     if (stats.isDirectory()) return true;
-    // A pipe would be waited for until somebody writes to it.
+    // Reading from a pipe would block.
     if (!stats.isFile()) return false;
     const fd = openSync(file, 'r');
     try {
@@ -52,7 +52,7 @@ export function isForeign(file: string, name = file): boolean {
   }
 }
 
-/** The same of its first bytes. */
+/** Like {@link isForeign}, given the file's first bytes. */
 export function isForeignHead(head: Buffer, name: string): boolean {
   return !/\.qlab$/i.test(name) && head.length > 0 && head.toString('latin1') !== SQLITE_MAGIC;
 }
@@ -63,7 +63,7 @@ export class Transfers {
   readonly #running = new Map<number, { transfer: Transfer; errand: Errand<unknown> }>();
   readonly #watchers = new Set<(transfers: Transfer[]) => void>();
   readonly #downloads = new Map<string, Download>();
-  /** Files that were put where the user said, by the names that windows know them by. */
+  /** The paths of exported files, keyed by the handles given to the UI. */
   readonly #placed = new Map<string, string>();
   #count = 0;
 
@@ -72,7 +72,10 @@ export class Transfers {
     this.#reaper = reaper;
   }
 
-  /** To where the dialog says; without one, to where a browser can fetch it. null: the user chose nowhere. */
+  /**
+   * Exports a trace to the path from the save dialog or, without a dialog, as a browser download. Returns
+   * null if the user cancelled.
+   */
   async export(
     { format, table, redact }: MethodParams<'exportTrace'>,
     { file: traceFile, foreign }: Pick<Checkable, 'file' | 'foreign'>,
@@ -91,7 +94,7 @@ export class Transfers {
     };
     const begin = (out: string) =>
       this.#run('export', path.basename(out), (tell) =>
-        // A dialog has asked already whether a file may be replaced.
+        // The save dialog has already confirmed any overwrite.
         startExport({ ...asked, out, force: true }, this.#reaper, tell, foreign ? EXPORT_LIMITS : undefined),
       );
     if (saveDialog !== undefined) {
@@ -114,7 +117,11 @@ export class Transfers {
     }
   }
 
-  /** Shows a file that was exported in its folder. @throws when it is there no more */
+  /**
+   * Reveals an exported file in its folder.
+   *
+   * @throws If the file no longer exists.
+   */
   show(shownAs: string, { showInFolder }: Pick<LabHost, 'showInFolder'>): void {
     const file = this.#placed.get(shownAs);
     if (file === undefined || !existsSync(file))
@@ -122,7 +129,11 @@ export class Transfers {
     showInFolder?.(file);
   }
 
-  /** @param more the logs of other servers of the same cluster; rejects with `NotOneRun` when they are no such */
+  /**
+   * Imports a file as a trace.
+   *
+   * @param more The logs of other servers in the same cluster. Rejects with `NotOneRun` if they are not.
+   */
   import({ file, name }: NamedFile, out: string, more: readonly NamedFile[] = []): Promise<ImportOutcome> {
     const now = new Date().toISOString();
     const asked = { file, name, more, format: 'auto', out, force: false, freshId: uuid(), now } as const;
@@ -144,14 +155,14 @@ export class Transfers {
     this.#running.get(id)?.errand.cancel();
   }
 
-  /** Tells now, and whenever something changes. Returns what ends it. */
+  /** Calls `watcher` now and after every change. Returns a function that unsubscribes. */
   watch(watcher: (transfers: Transfer[]) => void): () => void {
     this.#watchers.add(watcher);
     watcher(this.#list());
     return () => this.#watchers.delete(watcher);
   }
 
-  /** Ends what is under way and forgets what nobody fetched. */
+  /** Cancels all transfers and removes the downloads that were never fetched. */
   async close(): Promise<void> {
     const running = [...this.#running.values()];
     for (const { errand } of running) errand.cancel();

@@ -1,15 +1,15 @@
-/** What a window sends, chunk by chunk: looked at before it is known where it belongs. */
+/** Helpers for streamed uploads from the UI. */
 import { open } from 'node:fs/promises';
 
-/** As long as a file's beginning must be to tell what it is. */
+/** The number of bytes needed to identify a file's type. */
 const HEAD_BYTES = 16;
 
-/** More was sent than may be. */
+/** Thrown when an upload exceeds its size limit. */
 export class TooLarge extends Error {}
 
 export interface Peeked {
   readonly head: Buffer;
-  /** Everything, from the beginning. */
+  /** The whole upload, including `head`. */
   readonly chunks: AsyncIterable<Uint8Array>;
 }
 
@@ -34,7 +34,11 @@ async function* whole(
   for (let next = await rest.next(); next.done !== true; next = await rest.next()) yield next.value;
 }
 
-/** Writes it to a new file that only this user reads, as it comes. `what` it is, in words. @throws TooLarge when there is more of it than `bytesMax` */
+/**
+ * Streams an upload to a new file that only this user can read. `what` names it in the error message.
+ *
+ * @throws TooLarge if it exceeds `bytesMax`.
+ */
 export async function keepUpload(
   file: string,
   chunks: AsyncIterable<Uint8Array>,
@@ -55,13 +59,17 @@ export async function keepUpload(
   }
 }
 
-/** A file that a window sends, and how long it is. */
+/** The name and size of an uploaded file. */
 export interface SentFile {
   readonly name: string;
   readonly bytes: number;
 }
 
-/** Files that come one behind the other, each as long as was said. @throws TooLarge when they have more than `bytesMax` together */
+/**
+ * Splits concatenated uploads into files of the declared sizes.
+ *
+ * @throws TooLarge if their total size exceeds `bytesMax`.
+ */
 export async function keepUploads(
   files: readonly { readonly file: string; readonly bytes: number }[],
   chunks: AsyncIterable<Uint8Array>,
@@ -75,7 +83,7 @@ export async function keepUploads(
   }
 }
 
-/** Cuts what comes into parts of given lengths. */
+/** Splits a stream into parts of given lengths. */
 class Parts {
   readonly #chunks: AsyncIterator<Uint8Array>;
   #rest: Uint8Array = new Uint8Array();

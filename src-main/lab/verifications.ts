@@ -1,9 +1,9 @@
-/** Verifies traces from elsewhere in the background, one at a time, and remembers what came out. */
+/** Verifies external traces in the background, one at a time, and reports the results. */
 import type { RunId, Verification as VerificationState } from '../api/contract.ts';
 import type { Reaper } from '../cluster/reaper.ts';
 import { Verification } from '../cluster/verification.ts';
 
-/** What the window asks first is answered first. */
+/** The delay before verification starts, so that the UI's first queries are served first. */
 const BEGIN_MS = 400;
 
 interface Wanted {
@@ -29,7 +29,7 @@ export class Verifications {
     this.#changed = changed;
   }
 
-  /** Undefined for a run that is neither verified nor waits for it. */
+  /** Returns a run's verification state, or undefined if it is neither queued nor being verified. */
   state(runId: RunId): VerificationState | undefined {
     if (this.#current?.runId === runId) return this.#current.state;
     return this.#waiting.some((wanted) => wanted.runId === runId) ? { state: 'waiting' } : undefined;
