@@ -125,7 +125,7 @@ export class Transfers {
   show(shownAs: string, { showInFolder }: Pick<LabHost, 'showInFolder'>): void {
     const file = this.#placed.get(shownAs);
     if (file === undefined || !existsSync(file))
-      throw new Error(`${file ?? 'The file'} is not there any more. Export the run again.`);
+      throw new Error(`${file ?? 'The file'} no longer exists. Export the run again.`);
     showInFolder?.(file);
   }
 
@@ -178,7 +178,7 @@ export class Transfers {
   ): Promise<T> {
     if (this.#running.size >= TRANSFERS_MAX)
       throw new Error(
-        `${TRANSFERS_MAX} exports and imports are under way. Wait for one of them, or cancel it.`,
+        `${TRANSFERS_MAX} exports and imports are already in progress. Wait for one to finish, or cancel one.`,
       );
     const id = ++this.#count;
     const transfer: Transfer = { id, kind, name, phase: kind === 'export' ? 'writing' : 'reading', share: 0 };

@@ -51,7 +51,7 @@ export async function keepUpload(
     for await (const chunk of chunks) {
       bytes += chunk.length;
       if (bytes > bytesMax)
-        throw new TooLarge(`A ${what} of more than ${Math.round(bytesMax / 2 ** 20)} MiB cannot be sent.`);
+        throw new TooLarge(`Cannot upload a ${what} larger than ${Math.round(bytesMax / 2 ** 20)} MiB.`);
       await handle.write(chunk);
     }
   } finally {
@@ -96,7 +96,7 @@ class Parts {
     for (let left = bytes; left > 0;) {
       if (this.#rest.length === 0) {
         const next = await this.#chunks.next();
-        if (next.done === true) throw new Error('The files did not arrive whole. Send them again.');
+        if (next.done === true) throw new Error('The upload was incomplete. Send the files again.');
         this.#rest = next.value;
       }
       const part = this.#rest.subarray(0, left);
