@@ -1,6 +1,12 @@
 /** `quorum-lab check`: checks every rule on a trace, and whether its client history is linearizable. */
 import path from 'node:path';
 import type { Command } from 'commander';
+import {
+  describeRepeats,
+  groupFindings,
+  RELATED_FINDINGS,
+  type RuleFindings,
+} from '../checks/model/finding-groups.ts';
 import { LINEARIZABILITY, type RuleId } from '../checks/model/rule-book.ts';
 import { coverageDoubt } from '../checks/model/rule-needs.ts';
 import { stalenessText } from '../checks/model/staleness.ts';
@@ -108,13 +114,10 @@ function inWords({
       operations,
     ],
   ];
-  const findings = rules
-    .flatMap((rule) => rule.findings)
-    .toSorted((a, b) => a.atNs - b.atNs)
-    .map(findingText);
+  const findings = rules.flatMap((rule) => rule.findings);
   const more = rules.flatMap(({ id, violations, findings: { length } }) =>
     violations > length
-      ? [`${id} was violated ${violations} times; only the first ${length} are shown.`]
+      ? [`${id} was violated ${violations} times; only the first ${length} findings are kept.`]
       : [],
   );
   const doubts = rules.flatMap((rule) =>
@@ -129,7 +132,7 @@ function inWords({
       : `Checked ${events} events and ${operations} operations on ${keys} keys in ${spanText(ms * 1e6)}.`,
     ...(model === null || model === 'kv' ? [] : [`The client history was checked with the ${model} model.`]),
     ...(staleness === null ? [] : [`Stale reads: ${stalenessText(staleness, wordsOf(protocol))}`]),
-    ...findings,
+    ...groupFindings(findings).flatMap(formatGroup),
     ...more,
     ...doubts,
     ...(reason === null
@@ -137,6 +140,15 @@ function inWords({
       : [verdict === 'unknown' ? `Linearizability is unknown because ${reason}.` : `\n${reason}`]),
     ...(explanation === null ? [] : [`\n${explanation.text}`]),
   ].join('\n');
+}
+
+/** Formats the first finding of each rule in a group. `--json` lists the repeats. */
+function formatGroup(group: readonly RuleFindings<ShownFinding>[]): string[] {
+  return group.flatMap(({ first, repeats }, place) => [
+    ...(place === 1 ? [`\n${RELATED_FINDINGS}:`] : []),
+    findingText(first),
+    ...(repeats.length === 0 ? [] : [`  and ${describeRepeats(repeats.length)} (listed with --json)`]),
+  ]);
 }
 
 /** Formats a finding, followed by the events that prove it. */

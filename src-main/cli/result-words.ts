@@ -1,4 +1,5 @@
 /** Formats the result of a scenario run for the terminal. */
+import { describeRepeats, splitByRule } from '../checks/model/finding-groups.ts';
 import type { ScenarioResult } from '../scenarios/judge.ts';
 import type { Scenario } from '../scenarios/scenario.ts';
 import { sizeText } from '../trace/model/amounts.ts';
@@ -13,7 +14,10 @@ export function resultInWords(scenario: Scenario, result: ScenarioResult): strin
   return [
     `${scenario.title}: ${verdictWords(result)} (seed ${result.seed})`,
     ...expectationWords(result),
-    ...findings.map(({ rule, text }) => `  finding  ${rule}: ${text}`),
+    ...splitByRule(findings).flatMap(({ first, repeats }) => [
+      `  finding  ${first.rule}: ${first.text}`,
+      ...(repeats.length === 0 ? [] : [`           and ${describeRepeats(repeats.length)}`]),
+    ]),
     '',
     table(result.ballots === undefined ? electionRows(result) : ballotRows(result.ballots)),
     '',

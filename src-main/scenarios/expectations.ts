@@ -51,7 +51,8 @@ export function meet(expectation: Expectation, outcome: Outcome): MetExpectation
   if (finding !== undefined) {
     const found = findings.find(({ rule }) => finding.some((wanted) => wanted === rule));
     const others = findings.map(({ rule }) => rule).join(', ') || 'nothing';
-    const measured = found === undefined ? others : `${found.rule}: ${found.text}`;
+    const measured =
+      found === undefined ? others : finding.length === 1 ? found.text : `${found.rule}: ${found.text}`;
     const whose = finding.length > 3 ? 'any expected rule' : finding.join(' or ');
     return { text: `a violation of ${whose}`, met: found !== undefined, measured };
   }

@@ -1,41 +1,41 @@
 <script setup lang="ts">
-import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
-import { LINEARIZABILITY } from '../../../src-main/api/index.ts';
-import type { Explanation } from '../../../src-main/api/index.ts';
+import { computed, nextTick, reactive, useTemplateRef, watch } from 'vue';
+import { describeRepeats, groupFindings, RELATED_FINDINGS } from '../../../src-main/api/index.ts';
+import type { Explanation, RuleFindings } from '../../../src-main/api/index.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { formatMoment } from '../../wording/time.ts';
-import { ruleName } from '../../wording/verdicts.ts';
-import { useChecksStore } from './checks-store.ts';
-import ContradictionFound from './ContradictionFound.vue';
-import EvidenceRows from './EvidenceRows.vue';
-import { useFindingOnTimeline } from './finding-on-timeline.ts';
+import FindingItem from './FindingItem.vue';
 import type { ListedFinding } from './known-checks.ts';
 
-/** Lists the findings in time order, each with its evidence. */
+/** Lists the findings in time order, grouped by their probable cause. Repeats of a rule start collapsed. */
 const props = defineProps<{
   findings: readonly ListedFinding[];
   explanation: Explanation | null;
   asTable: boolean;
 }>();
 
-const SHOWN = 40;
-const all = ref(false);
-const showOnTimeline = useFindingOnTimeline();
-const checks = useChecksStore();
 const selection = useSelectionStore();
 const list = useTemplateRef('list');
-const rows = computed(() => (all.value ? props.findings : props.findings.slice(0, SHOWN)));
-const hidden = computed(() => props.findings.length - rows.value.length);
+const groups = computed(() => groupFindings(props.findings));
+/** The keys of the findings whose repeats are expanded. */
+const expanded = reactive(new Set<string>());
 
-/** True for the linearizability finding that `explanation` describes. */
-function isExplained({ rule, atNs }: ListedFinding): boolean {
-  return rule === LINEARIZABILITY && props.explanation?.failsAt === atNs;
-}
-/** True if the finding's event or operation is selected. */
-function isShown({ event, operation }: ListedFinding): boolean {
+const keyOf = ({ rule, atNs, event }: ListedFinding): string => `${rule}-${atNs}-${event ?? ''}`;
+
+function isSelected({ event, operation }: ListedFinding): boolean {
   const id = selection.item?.id;
   return id !== undefined && (id === event || id === operation);
 }
+
+/** A collapsed repeat is still shown if it is selected or has the diagram of the client history. */
+function visible({ first, repeats }: RuleFindings<ListedFinding>): ListedFinding[] {
+  const isExpanded = expanded.has(keyOf(first));
+  return [first, ...repeats.filter((one) => isExpanded || isSelected(one) || one.operation !== undefined)];
+}
+
+function toggle(first: ListedFinding): void {
+  if (!expanded.delete(keyOf(first))) expanded.add(keyOf(first));
+}
+
 watch(
   () => selection.item?.id,
   async () => {
@@ -43,55 +43,35 @@ watch(
     list.value?.querySelector('[data-shown]')?.scrollIntoView({ block: 'nearest' });
   },
 );
-const keyOf = ({ rule, atNs, event }: ListedFinding): string => `${rule}-${atNs}-${event ?? ''}`;
 </script>
 
 <template>
   <div ref="list">
-    <article
-      v-for="finding in rows"
-      :key="keyOf(finding)"
-      class="border-b border-line px-4 py-3 last:border-b-0"
-      :class="isShown(finding) && 'bg-s2'"
-      :data-finding="finding.rule"
-      :data-shown="isShown(finding) || undefined"
-      tabindex="-1"
-    >
-      <div class="mb-1 flex flex-wrap items-baseline gap-x-3 gap-y-1">
-        <span class="mono text-t2">{{ formatMoment(finding.atNs, 6) }}</span>
-        <h3 class="text-title font-semibold">{{ ruleName(finding.rule) }}</h3>
-        <button type="button" class="button ml-auto !min-h-6" @click="showOnTimeline(finding)">
-          Show on the Timeline
-        </button>
-      </div>
-      <template v-if="explanation && isExplained(finding)">
-        <p
-          v-for="sentence in explanation.story"
-          :key="sentence"
-          class="mb-1 max-w-[90ch] wrap-anywhere last:mb-0"
-        >
-          {{ sentence }}
-        </p>
-        <button
-          v-if="explanation.missingInitial !== undefined"
-          type="button"
-          class="button my-1"
-          @click="checks.begin(explanation.missingInitial)"
-        >
-          Check again with initial value {{ explanation.missingInitial }}
-        </button>
-        <ContradictionFound :explanation="explanation" :as-table="asTable" />
+    <div v-for="(group, at) in groups" :key="at" class="border-b border-line last:border-b-0">
+      <template v-for="(ofRule, place) in group" :key="keyOf(ofRule.first)">
+        <p v-if="place === 1" class="px-4 pt-1 pb-2 text-t2">{{ RELATED_FINDINGS }}</p>
+        <div :class="place > 0 && 'ml-4 border-l border-line'">
+          <FindingItem
+            v-for="finding in visible(ofRule)"
+            :key="keyOf(finding)"
+            :finding="finding"
+            :explanation="explanation"
+            :as-table="asTable"
+            :selected="isSelected(finding)"
+          />
+          <div v-if="ofRule.repeats.length > 0" class="px-4 pb-3">
+            <button
+              type="button"
+              class="button !min-h-6"
+              :aria-expanded="expanded.has(keyOf(ofRule.first))"
+              @click="toggle(ofRule.first)"
+            >
+              {{ expanded.has(keyOf(ofRule.first)) ? 'Hide' : 'Show' }}
+              {{ describeRepeats(ofRule.repeats.length) }}
+            </button>
+          </div>
+        </div>
       </template>
-      <p v-else class="max-w-[90ch] wrap-anywhere">{{ finding.text }}</p>
-      <EvidenceRows
-        v-if="finding.events.length > 0"
-        :events="finding.events"
-        :evidence="finding.evidence"
-        class="mt-1.5"
-      />
-    </article>
-    <div v-if="hidden > 0" class="px-4 py-3">
-      <button type="button" class="button" @click="all = true">{{ hidden }} more findings</button>
     </div>
   </div>
 </template>

@@ -1,6 +1,12 @@
 /** The Checks section of a report: the verdict for each rule, and each violation with its evidence. */
-import { countOutcomes, outcomeOf } from '../../../src-main/api/index.ts';
-import type { TraceCheck, TraceInfo } from '../../../src-main/api/index.ts';
+import {
+  countOutcomes,
+  describeRepeats,
+  groupFindings,
+  outcomeOf,
+  RELATED_FINDINGS,
+} from '../../../src-main/api/index.ts';
+import type { RuleFindings, TraceCheck, TraceInfo } from '../../../src-main/api/index.ts';
 import { formatSelection } from '../../stores/selection.ts';
 import { counted } from '../../wording/figures.ts';
 import { formatMoment } from '../../wording/time.ts';
@@ -36,7 +42,7 @@ export function checks({ checked, findings, info }: ReportData, { redacted }: Re
   return html`<section aria-labelledby="findings">
     <h2 id="findings">Checks</h2>
     ${checked?.error !== undefined && html`<p class="warning">The run could not be checked: ${checked.error}</p>`}
-    ${findings.length === 0 ? nothing(info, check) : findings.map((finding) => found(finding, check, info, redacted))}
+    ${findings.length === 0 ? nothing(info, check) : groupFindings(findings).map((group) => renderGroup(group, check, info, redacted))}
     ${check !== null && verdicts(check, redacted)}
   </section>`;
 }
@@ -71,6 +77,26 @@ function verdicts(check: TraceCheck, redacted: boolean): Markup {
       </tbody>
     </table>
   </div>`;
+}
+
+function renderGroup(
+  group: readonly RuleFindings<ReportFinding>[],
+  check: TraceCheck | null,
+  info: TraceInfo,
+  redacted: boolean,
+): Markup {
+  return html`${group.map(
+    ({ first, repeats }, place) =>
+      html`${place === 1 && html`<p class="muted">${RELATED_FINDINGS}:</p>`}
+      ${found(first, check, info, redacted)}
+      ${
+        repeats.length > 0 &&
+        html`<details>
+          <summary>${describeRepeats(repeats.length)}</summary>
+          ${repeats.map((repeat) => found(repeat, check, info, redacted))}
+        </details>`
+      }`,
+  )}`;
 }
 
 function found(finding: ReportFinding, check: TraceCheck | null, info: TraceInfo, redacted: boolean): Markup {

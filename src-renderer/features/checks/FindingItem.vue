@@ -1,0 +1,70 @@
+<script setup lang="ts">
+import { computed } from 'vue';
+import { LINEARIZABILITY } from '../../../src-main/api/index.ts';
+import type { Explanation } from '../../../src-main/api/index.ts';
+import { formatMoment } from '../../wording/time.ts';
+import { ruleName } from '../../wording/verdicts.ts';
+import { useChecksStore } from './checks-store.ts';
+import ContradictionFound from './ContradictionFound.vue';
+import EvidenceRows from './EvidenceRows.vue';
+import { useFindingOnTimeline } from './finding-on-timeline.ts';
+import type { ListedFinding } from './known-checks.ts';
+
+/** One finding with its evidence. */
+const props = defineProps<{
+  finding: ListedFinding;
+  explanation: Explanation | null;
+  asTable: boolean;
+  selected: boolean;
+}>();
+
+const showOnTimeline = useFindingOnTimeline();
+const checks = useChecksStore();
+/** True for the linearizability finding that `explanation` describes. */
+const isExplained = computed(
+  () => props.finding.rule === LINEARIZABILITY && props.explanation?.failsAt === props.finding.atNs,
+);
+</script>
+
+<template>
+  <article
+    class="px-4 py-3"
+    :class="selected && 'bg-s2'"
+    :data-finding="finding.rule"
+    :data-shown="selected || undefined"
+    tabindex="-1"
+  >
+    <div class="mb-1 flex flex-wrap items-baseline gap-x-3 gap-y-1">
+      <span class="mono text-t2">{{ formatMoment(finding.atNs, 6) }}</span>
+      <h3 class="text-title font-semibold">{{ ruleName(finding.rule) }}</h3>
+      <button type="button" class="button ml-auto !min-h-6" @click="showOnTimeline(finding)">
+        Show on the Timeline
+      </button>
+    </div>
+    <template v-if="explanation && isExplained">
+      <p
+        v-for="sentence in explanation.story"
+        :key="sentence"
+        class="mb-1 max-w-[90ch] wrap-anywhere last:mb-0"
+      >
+        {{ sentence }}
+      </p>
+      <button
+        v-if="explanation.missingInitial !== undefined"
+        type="button"
+        class="button my-1"
+        @click="checks.begin(explanation.missingInitial)"
+      >
+        Check again with initial value {{ explanation.missingInitial }}
+      </button>
+      <ContradictionFound :explanation="explanation" :as-table="asTable" />
+    </template>
+    <p v-else class="max-w-[90ch] wrap-anywhere">{{ finding.text }}</p>
+    <EvidenceRows
+      v-if="finding.events.length > 0"
+      :events="finding.events"
+      :evidence="finding.evidence"
+      class="mt-1.5"
+    />
+  </article>
+</template>
