@@ -84,7 +84,7 @@ export type { ProtocolWords } from '../trace/model/protocol-words.ts';
 export type { ProtocolId } from '../consensus/protocols.ts';
 export type { MessageType } from '../trace/model/protocols.ts';
 export type { MessageMark } from '../trace/model/message-form.ts';
-export type * from '../experiments/model/claim.ts';
+export * from '../experiments/model/claim.ts';
 export type * from '../exercises/model/graded.ts';
 export type * from '../exercises/model/results.ts';
 export { distinctStudents, resultRows, resultsCsv, resultWarnings } from '../exercises/model/result-rows.ts';

@@ -7,6 +7,7 @@ import path from 'node:path';
 import { claimFiles, type ClaimFile } from '../experiments/claims/claim-file.ts';
 import { claimsRoot } from '../experiments/claims/reports.ts';
 import { claimsBy, folderForClaims, runClaims } from '../experiments/claims/run-claims.ts';
+import { CLAIMS_SOURCE } from '../experiments/model/claim.ts';
 import { ENGINES, type Engine } from '../scenarios/judge.ts';
 import type { ClaimFigure, ClaimReport } from '../experiments/model/claim.ts';
 import { ResultsRefused } from '../experiments/trials/results-file.ts';
@@ -45,7 +46,7 @@ export async function experimentClaims(flags: ClaimsFlags): Promise<number> {
     return 1;
   }
   if (flags.json) printJson({ claims: reports, results: folder });
-  else print(`${reports.map(describe).join('\n\n')}\n\nresults  ${folder}`);
+  else print(`${CLAIMS_SOURCE}\n\n${reports.map(describe).join('\n\n')}\n\nresults  ${folder}`);
   return reports.some(({ verdict }) => verdict === 'unknown') ? 1 : 0;
 }
 

@@ -8,6 +8,10 @@ import type { NoiseFigures } from './results.ts';
  */
 export type ClaimVerdict = 'holds' | 'does not hold' | 'holds only when' | 'waits' | 'unknown';
 
+/** Introduces the claims wherever they are listed. */
+export const CLAIMS_SOURCE =
+  'These claims are quoted from an introductory article on Paxos and Raft, not from any vendor’s documentation. Quorum Lab tests each one on its own implementations.';
+
 /** A testable statement from an introductory article on Paxos and Raft. */
 export interface Claim {
   /** The name of the claim's file, such as `quorum`. */

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
+import { CLAIMS_SOURCE } from '../../../src-main/api/index.ts';
 import {
   CLAIM_VERDICTS,
   claimDemand,
@@ -24,8 +25,7 @@ const rows = computed(() => store.claims.map((claim) => ({ claim, figure: leadin
   <div class="flex h-full min-h-0 flex-col">
     <p v-if="error" class="border-b border-line px-4 py-2 text-fault" role="alert">{{ error }}</p>
     <p class="shrink-0 px-4 pt-3 text-t2">
-      These claims are quoted from an introductory article on Paxos and Raft, not from any vendor’s
-      documentation. Quorum Lab tests each one on its own implementations.
+      {{ CLAIMS_SOURCE }}
     </p>
     <ClaimRun v-if="store.loaded" class="m-2 shrink-0 self-start" />
     <div class="min-h-0 flex-1 overflow-auto" tabindex="0" role="region" aria-label="Claims">
