@@ -29,14 +29,8 @@ export { EVENT_KINDS } from '../trace/model/events.ts';
 export * from '../consensus/members.ts';
 export * from '../trace/model/members.ts';
 export { MAJORITIES, neededOf, quorumsIn, suffice } from '../trace/model/quorums.ts';
-export {
-  grouped,
-  millisecondsDecimals,
-  millisecondsText,
-  sizeText,
-  spanText,
-  wholeSpanText,
-} from '../trace/model/amounts.ts';
+export { grouped, sizeText } from '../trace/model/amounts.ts';
+export * from '../trace/model/time-format.ts';
 export { csvFile, csvLine } from '../trace/model/csv.ts';
 export { describeCommand } from '../trace/model/describe-command.ts';
 export { formatNamed } from '../trace/model/file-formats.ts';

@@ -7,6 +7,7 @@ import { HISTORY_FORMATS, openHistory, type HistoryFormat } from '../checks/hist
 import { JUDGE_LIMITS } from '../checks/judge/judge.ts';
 import { refused } from '../trace/exchange/json-line.ts';
 import { ExchangeRefused } from '../trace/exchange/output-file.ts';
+import { formatDuration, formatEventTimestamp } from '../trace/model/time-format.ts';
 import { INITIAL_OPTION, interpretationOf, modelOption } from './model-flags.ts';
 import { print, printJson, progress, UsageError, wholeNumber } from './output.ts';
 
@@ -55,7 +56,7 @@ async function checkHistory(
     });
   else {
     const by = judged.model === null ? '' : `, using the ${judged.model} model`;
-    print(`${file}: ${verdict}, ${calls} operations on ${keys} keys in ${ms} ms${by}`);
+    print(`${file}: ${verdict}, ${calls} operations on ${keys} keys in ${formatDuration(ms * 1e6)}${by}`);
     if (reason !== undefined) progress(`The verdict is unknown because ${reason}.`);
     if (explanation !== null) print(explanation.text);
   }
@@ -75,8 +76,7 @@ async function judgeFile(
     ({ file, isTimed } = history);
     const { calls, taken } = history;
     if (taken !== undefined) progress(taken);
-    const moment = (at: number): string =>
-      isTimed ? `${(at / 1e9).toFixed(6)} s` : `line ${Math.floor(at)}`;
+    const moment = (at: number): string => (isTimed ? formatEventTimestamp(at) : `line ${Math.floor(at)}`);
     const judged = await judgeCalls(calls, asked, { limits: { ...JUDGE_LIMITS, msMax }, moment });
     return { ...judged, calls: calls.length, file };
   } catch (error) {

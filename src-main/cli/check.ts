@@ -16,10 +16,10 @@ import { migrateTrace } from '../cluster/migration.ts';
 import { ReaderProcess } from '../cluster/reader-process.ts';
 import { Reaper } from '../cluster/reaper.ts';
 import { writeFindings } from '../cluster/trace-writer.ts';
-import { spanText } from '../trace/model/amounts.ts';
 import { isClientHistory, isProtocolTrace } from '../trace/model/coverage.ts';
 import { wordsOf } from '../trace/model/protocols.ts';
 import { outcomeOf } from '../trace/model/rule-outcome.ts';
+import { formatDuration, formatEventTimestamp, formatTimestamp } from '../trace/model/time-format.ts';
 import { isOfEarlierVersion } from '../trace/reader/refusal.ts';
 import { INITIAL_OPTION, interpretationOf, modelOption, type ModelFlags } from './model-flags.ts';
 import { print, printJson, table, UsageError } from './output.ts';
@@ -129,7 +129,7 @@ function inWords({
     table(rows),
     isToldLive
       ? `${events} events and ${operations} operations on ${keys} keys were checked during the run. The check cannot be repeated, because only time windows of the run were kept.`
-      : `Checked ${events} events and ${operations} operations on ${keys} keys in ${spanText(ms * 1e6)}.`,
+      : `Checked ${events} events and ${operations} operations on ${keys} keys in ${formatDuration(ms * 1e6)}.`,
     ...(model === null || model === 'kv' ? [] : [`The client history was checked with the ${model} model.`]),
     ...(staleness === null ? [] : [`Stale reads: ${stalenessText(staleness, wordsOf(protocol))}`]),
     ...groupFindings(findings).flatMap(formatGroup),
@@ -153,6 +153,8 @@ function formatGroup(group: readonly RuleFindings<ShownFinding>[]): string[] {
 
 /** Formats a finding, followed by the events that prove it. */
 function findingText({ rule, atNs: foundNs, text, evidence }: ShownFinding): string {
-  const lines = evidence.map(({ atNs, text: what }) => `  ${(atNs / 1e9).toFixed(6).padStart(12)}  ${what}`);
-  return ['', `${(foundNs / 1e9).toFixed(3)} s  ${rule}: ${text}`, ...lines].join('\n');
+  const lines = evidence.map(
+    ({ atNs, text: what }) => `  ${formatEventTimestamp(atNs).padStart(14)}  ${what}`,
+  );
+  return ['', `${formatTimestamp(foundNs)}  ${rule}: ${text}`, ...lines].join('\n');
 }

@@ -8,6 +8,7 @@ import { makeScratch, type Scratch } from '../runtime/scratch.ts';
 import { isCheckout } from '../runtime/started-as.ts';
 import { openDataRoot } from '../lab/data-root.ts';
 import { pageFolder } from '../lab/page.ts';
+import { formatMilliseconds } from '../trace/model/time-format.ts';
 import { openDatabase } from '../trace/sqlite.ts';
 import { electronOfCheckout } from './doctor-in-checkout.ts';
 import { print, printJson } from './output.ts';
@@ -150,7 +151,7 @@ function disk(): Ailment {
     return {
       ...finding,
       ok: median < SYNC_MS_SLOW,
-      found: `a write with fsync takes ${median.toFixed(2)} ms (median of ${SYNCS}, worst ${worst.toFixed(2)} ms)`,
+      found: `a write with fsync takes ${formatMilliseconds(median)} (median of ${SYNCS}, worst ${formatMilliseconds(worst)})`,
     };
   } catch (error) {
     return { ...finding, ok: false, found: (error as Error).message };

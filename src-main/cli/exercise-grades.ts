@@ -17,6 +17,7 @@ import { writeWhole } from '../runtime/whole-file.ts';
 import { labVersion } from '../runtime/version.ts';
 import { csvFile, printableCsv } from '../trace/model/csv.ts';
 import { formatNamed } from '../trace/model/file-formats.ts';
+import { formatTimestamp } from '../trace/model/time-format.ts';
 import { print, printJson, progress, UsageError } from './output.ts';
 
 export interface GradeForm {
@@ -138,7 +139,7 @@ const MARKS: Readonly<Record<GradedObjective['verdict'], string>> = {
 
 export function gradeInWords(title: string, { solved, objectives, bonus }: Graded): string {
   const inWords = ({ verdict, text, reason, atNs }: GradedObjective): string => {
-    const when = atNs === null ? '' : ` at ${(atNs / 1e9).toFixed(3)} s`;
+    const when = atNs === null ? '' : ` at ${formatTimestamp(atNs)}`;
     return `${MARKS[verdict]}${when}: ${text}${verdict === 'met' ? '' : `\n    ${reason}`}`;
   };
   return [

@@ -5,6 +5,7 @@ import { SPLITS_EXPECTED } from '../experiments/model/results.ts';
 import type { FigureInterval, NoiseFigures } from '../experiments/model/results.ts';
 import type { Experiment } from '../experiments/trials/experiment.ts';
 import type { PointSummary } from '../experiments/trials/summary.ts';
+import { formatMilliseconds } from '../trace/model/time-format.ts';
 import { table } from './output.ts';
 
 export interface Outcome {
@@ -121,7 +122,7 @@ export function noiseInWords(noise: NoiseFigures): string {
 
 function lateness(noise: Pick<NoiseFigures, 'timerLateMsP50'> | null): string {
   const late = noise?.timerLateMsP50 ?? null;
-  return late === null ? '-' : `${late.toFixed(2)} ms`;
+  return late === null ? '-' : formatMilliseconds(late);
 }
 
 function inPercent(share: number | null | undefined): string {

@@ -36,6 +36,7 @@ import { inRunFolder } from '../lab/run-folder.ts';
 import type { OptionChanges } from '../consensus/protocols.ts';
 import { readActions } from '../simulation/schedule/read.ts';
 import type { Action, Schedule } from '../simulation/schedule/schedule.ts';
+import { formatTimestamp } from '../trace/model/time-format.ts';
 import { interruptible } from './interruptible.ts';
 import { addOptionFlag, readOptionFlags } from './option-flag.ts';
 import { print, printJson, progress, UsageError, wholeNumber } from './output.ts';
@@ -353,7 +354,7 @@ function describe({ engine, runId, trace, forkedFrom, same, notRestored, ...rest
   const findings = (rest['findings'] ?? []) as readonly { rule: string; text: string }[];
   const unmet = ((rest['expectations'] ?? []) as readonly MetExpectation[]).filter(({ met }) => !met);
   return [
-    `Run ${runId}, forked from "${forkedFrom.title}" at ${(forkedFrom.atNs / 1e9).toFixed(3)} s, ${engine === 'process' ? 'on real processes' : 'in the simulation'}`,
+    `Run ${runId}, forked from "${forkedFrom.title}" at ${formatTimestamp(forkedFrom.atNs)}, ${engine === 'process' ? 'on real processes' : 'in the simulation'}`,
     ...(rest.replayMismatch === undefined ? [] : ['Not replayed: the state was restored from the trace.']),
     same,
     ...(notRestored.length === 0 ? [] : ['Not restored:']),

@@ -1,6 +1,6 @@
 /** Graceful shutdown on Ctrl+C, and progress reporting for long commands. */
 import type { ExperimentProgress } from '../experiments/trials/run-experiment.ts';
-import { wholeSpanText } from '../trace/model/amounts.ts';
+import { formatEstimate } from '../trace/model/time-format.ts';
 import { progress } from './output.ts';
 
 /**
@@ -52,6 +52,6 @@ export function teller(): (at: ExperimentProgress, what?: string) => void {
     if (nowMs - toldMs < TELL_MS && done < wanted) return;
     toldMs = nowMs;
     const of = what === undefined ? '' : `${what}: `;
-    progress(`${of}${done} of ${wanted} trials, ${wholeSpanText(secondsLeft * 1e9)} left`);
+    progress(`${of}${done} of ${wanted} trials, ${formatEstimate(secondsLeft * 1e9)} left`);
   };
 }

@@ -6,6 +6,7 @@ import { sizeText } from '../trace/model/amounts.ts';
 import type { BallotCount } from '../trace/model/ballots.ts';
 import { cellOf } from '../trace/model/protocol-words.ts';
 import { wordsOf } from '../trace/model/protocols.ts';
+import { formatTimestamp } from '../trace/model/time-format.ts';
 import { table } from './output.ts';
 import { countOutcomes } from '../trace/model/rule-outcome.ts';
 
@@ -65,7 +66,7 @@ function interruptionWords({ protocol, leaderless }: ScenarioResult): string[] {
     .map(({ leader, atMs, ms }) => {
       const lasted = ms === null ? 'until the end' : `for ${inMs(ms)} ms, without an election`;
       const who = leader === null ? 'no node could' : `${leader} could not`;
-      return `no leader   ${who} ${wordsOf(protocol).toCommit} from ${(atMs / 1e3).toFixed(3)} s ${lasted}`;
+      return `no leader   ${who} ${wordsOf(protocol).toCommit} from ${formatTimestamp(atMs * 1e6)} ${lasted}`;
     });
 }
 
@@ -123,7 +124,7 @@ const ENDINGS: Readonly<Record<string, string>> = {
 function downWords({ downUnasked = [] }: ScenarioResult): string[] {
   return downUnasked.map(({ node, atMs, how, error }) => {
     const why = error === null ? 'the run did not request this' : error;
-    return `node down   ${node} ${ENDINGS[how] ?? how} at ${(atMs / 1e3).toFixed(3)} s: ${why}`;
+    return `node down   ${node} ${ENDINGS[how] ?? how} at ${formatTimestamp(atMs * 1e6)}: ${why}`;
   });
 }
 

@@ -22,6 +22,7 @@ import { BUGS } from '../simulation/schedule/bias.ts';
 import { keepVerdict } from '../lab/scenario-verdict.ts';
 import type { LiveSnapshot } from '../trace/model/live-snapshot.ts';
 import { wordsOf } from '../trace/model/protocols.ts';
+import { formatTimestamp } from '../trace/model/time-format.ts';
 import { FinishingReport } from './finishing-report.ts';
 import { onInterrupt } from './interruptible.ts';
 import { addOptionFlag, optionsWithFlags, readBug, readOptionFlags, readProtocol } from './option-flag.ts';
@@ -217,7 +218,7 @@ function leaderTeller(protocol: string): (snapshot: LiveSnapshot) => void {
     const leader = leaderOf(snapshot);
     if (leader === told) return;
     told = leader;
-    const at = `${(snapshot.atNs / 1e9).toFixed(3)} s`;
+    const at = formatTimestamp(snapshot.atNs);
     const term = snapshot.state.nodes.find(({ id }) => id === leader)?.term ?? 0;
     progress(
       `${at}: ${leader === undefined ? 'no leader' : `${leader} is leader of ${wordsOf(protocol).named(term)}`}`,

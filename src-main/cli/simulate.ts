@@ -17,7 +17,7 @@ import { readSchedule } from '../simulation/schedule/read.ts';
 import { scheduledEvents, type Schedule } from '../simulation/schedule/schedule.ts';
 import { shrink } from '../simulation/shrink.ts';
 import { writeSimulatedTrace } from '../simulation/write-trace.ts';
-import { spanText, wholeSpanText } from '../trace/model/amounts.ts';
+import { formatDuration, formatEstimate } from '../trace/model/time-format.ts';
 import { addOptionFlag, readOptionFlagsForDrawing } from './option-flag.ts';
 import { print, printJson, progress, UsageError, wholeNumber } from './output.ts';
 
@@ -198,7 +198,7 @@ function tell(schedules: number): CampaignListener {
   return {
     progress: ({ done, violations, schedulesPerSecond, secondsLeft }) =>
       progress(
-        `${done} of ${schedules} schedules, ${schedulesPerSecond.toFixed(0)} per second, ${violations} violations, ${wholeSpanText(secondsLeft * 1e9)} left`,
+        `${done} of ${schedules} schedules, ${schedulesPerSecond.toFixed(0)} per second, ${violations} violations, ${formatEstimate(secondsLeft * 1e9)} left`,
       ),
     violation: ({ seed, finding }) => progress(`seed ${seed} violates ${finding?.rule}: ${finding?.text}`),
   };
@@ -219,7 +219,7 @@ function reportOf(result: CampaignResult, violations: readonly Violation[]): Sim
 function describe(report: SimulationReport): string {
   const { violations, schedules, schedulesPerSecond, messages, wallSeconds, traceHash } = report;
   return [
-    `${schedules} schedules, ${messages} messages delivered, in ${spanText(wallSeconds * 1e9)} (${schedulesPerSecond.toFixed(0)} schedules per second)`,
+    `${schedules} schedules, ${messages} messages delivered, in ${formatDuration(wallSeconds * 1e9)} (${schedulesPerSecond.toFixed(0)} schedules per second)`,
     `hash of all traces ${traceHash}`,
     ...(violations.length === 0 ? ['No rule was violated.'] : []),
     ...violations.flatMap(({ seed, rule, shrunkEvents, trace, text }) => [

@@ -17,6 +17,7 @@ import type { EventFilter } from '../trace/model/queries.ts';
 import { cellOf } from '../trace/model/protocol-words.ts';
 import { nobodyLeads, wordsOf } from '../trace/model/protocols.ts';
 import { appliedOf, toldIndex } from '../trace/model/state.ts';
+import { formatEventTimestamp, formatTimestamp } from '../trace/model/time-format.ts';
 import { addExport, addImport } from './trace-exchange.ts';
 import { print, printJson, progress, table, UsageError, wholeNumber } from './output.ts';
 import { measureText, type RunMeasure } from '../trace/model/certainty.ts';
@@ -214,7 +215,7 @@ async function info(file: string, reader: ReaderProcess, verified: Verified, jso
       ['run', found.runId],
       ['status', found.statusReason === null ? found.status : `${found.status}: ${found.statusReason}`],
       ['started', found.startedAt],
-      ['duration', measureText('duration', coverage, found.durationNs, (ns) => `${(ns / 1e9).toFixed(3)} s`)],
+      ['duration', measureText('duration', coverage, found.durationNs, (ns) => formatTimestamp(ns))],
       [
         'cluster',
         isClientHistory(coverage)
@@ -290,7 +291,7 @@ async function events(
   // A text search returns its results in several parts.
   let fromNs = found.goOnNs;
   while (fromNs !== undefined) {
-    progress(`searched up to ${(fromNs / 1e9).toFixed(3)} s`);
+    progress(`searched up to ${formatTimestamp(fromNs)}`);
     const next = await reader.query('events', { ...span, fromNs, limit, filter });
     found.events.push(...next.events.slice(0, limit - found.events.length));
     found.total += next.total;
@@ -304,7 +305,7 @@ async function events(
     return;
   }
   for (const { id, event, text } of found.events) {
-    print(`${(event.atNs / 1e9).toFixed(6).padStart(12)}  ${id.padEnd(14)}  ${text}`);
+    print(`${formatEventTimestamp(event.atNs).padStart(14)}  ${id.padEnd(14)}  ${text}`);
   }
   if (found.total > found.events.length)
     progress(`Showing ${found.events.length} of ${found.total} events. Use --from and --limit to see more.`);

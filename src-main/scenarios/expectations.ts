@@ -6,6 +6,7 @@ import type { BallotCount } from '../trace/model/ballots.ts';
 import type { FaultId, Nanoseconds } from '../trace/model/events.ts';
 import { shortSizeText } from '../trace/model/amounts.ts';
 import type { ElectionRow, FaultRow, LeaderlessRow } from '../trace/model/rows.ts';
+import { formatMilliseconds } from '../trace/model/time-format.ts';
 import { expectedWrites, type ExpectedWrites } from './expected-writes.ts';
 import type { Bounds, Expectation } from './language/expectation.ts';
 import type { MetExpectation } from './performing/met.ts';
@@ -86,7 +87,7 @@ function meetNewLeader(withinMs: number, elections: readonly ElectionRow[]): Met
   );
   if (replacements.length === 0) return { text, met: false, measured: 'no leader was replaced' };
   const slowest = Math.max(...replacements);
-  return { text, met: slowest <= withinMs, measured: `${slowest.toFixed(1)} ms` };
+  return { text, met: slowest <= withinMs, measured: formatMilliseconds(slowest) };
 }
 
 function meetCompacted({ configuration, disks }: Audited): MetExpectation {

@@ -20,6 +20,7 @@ import type { Schedule } from '../simulation/schedule/schedule.ts';
 import { capital } from '../trace/model/protocol-words.ts';
 import { wordsOf } from '../trace/model/protocols.ts';
 import type { TraceInfo } from '../trace/model/queries.ts';
+import { formatTimestamp } from '../trace/model/time-format.ts';
 import type { WorkloadAsked } from '../trace/model/workload.ts';
 import { removeSideFiles } from '../trace/side-files.ts';
 import type { RunHeader } from '../trace/trace-messages.ts';
@@ -87,8 +88,8 @@ export async function replayOrRestore<T>(
 
 /** Returns the default title of a forked run. The suffix of an earlier fork is replaced, not repeated. */
 export function forkTitle({ info, atNs }: Moment): string {
-  const first = info.title.replace(/, (?:forked at \d+\.\d{3} s|from \d+\.\d{3} s on)$/, '');
-  return `${first.slice(0, 90)}, forked at ${seconds(atNs)}`;
+  const first = info.title.replace(/, (?:forked at [\d:]+\.\d{3}(?: s)?|from \d+\.\d{3} s on)$/, '');
+  return `${first.slice(0, 90)}, forked at ${formatTimestamp(atNs)}`;
 }
 
 /**
@@ -375,7 +376,7 @@ export function describeCommitted(
 
 function afterTheEnd({ info, atNs }: Moment): ForkRefused {
   return new ForkRefused(
-    `Cannot fork at ${seconds(atNs)}: the run "${info.title}" ended at ${seconds(info.durationNs)}. Choose an earlier time.`,
+    `Cannot fork at ${formatTimestamp(atNs)}: the run "${info.title}" ended at ${formatTimestamp(info.durationNs)}. Choose an earlier time.`,
   );
 }
 
@@ -386,8 +387,4 @@ function refusing<T>(decide: () => T): T {
     if (error instanceof RangeError) throw new ForkRefused(error.message);
     throw error;
   }
-}
-
-function seconds(ns: number): string {
-  return `${(ns / 1e9).toFixed(3)} s`;
 }

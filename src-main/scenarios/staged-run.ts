@@ -9,6 +9,7 @@ import { eventId, type TraceEvent } from '../trace/model/events.ts';
 import { isNotable, NOTABLE_KINDS } from '../trace/model/notable.ts';
 import { initialState, reduce, STATE_KINDS } from '../trace/model/reducer.ts';
 import { LiveState, type Seen } from '../control/live-state.ts';
+import { formatTimestamp } from '../trace/model/time-format.ts';
 import { perform, type Performed } from './performing/perform.ts';
 import { TAKEN_OVER } from './performing/play.ts';
 import { isSoak } from './performing/soak.ts';
@@ -127,7 +128,7 @@ export class StagedRun {
     if (part === undefined) throw new Error('no scenario is running');
     if (this.#forked < forks.length)
       throw new EndedBeforeFork(
-        `The scenario finished at ${(this.cluster.nowNs / 1e9).toFixed(3)} s. Fork the run at an earlier time.`,
+        `The scenario finished at ${formatTimestamp(this.cluster.nowNs)}. Fork the run at an earlier time.`,
       );
     const performed = await part.performing;
     const failure = performed.failure ?? this.#failure ?? null;

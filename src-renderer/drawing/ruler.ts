@@ -2,7 +2,8 @@
  * The time scales of the Timeline ruler: time since the start of the run, time relative to a chosen origin,
  * and wall-clock time.
  */
-import { decimalsFor, formatMoment } from '../wording/time.ts';
+import { formatTimestamp } from '../../src-main/api/index.ts';
+import { decimalsFor } from '../wording/time.ts';
 import type { Viewport } from './viewport.ts';
 
 export type RulerMode = 'absolute' | 'relative' | 'wall';
@@ -41,7 +42,7 @@ export const RUN_SCALE: TimeScale = {
   mode: 'absolute',
   zeroNs: 0,
   name: 'run time',
-  write: formatMoment,
+  write: formatTimestamp,
 };
 
 /**
@@ -61,7 +62,7 @@ export function relativeScale(originNs: number, view: Viewport): TimeScale {
       const size = Math.abs(sinceNs);
       const text =
         size >= 60 * SECOND
-          ? formatMoment(size, Math.max(decimals, 0))
+          ? formatTimestamp(size, Math.max(decimals, 0))
           : `${(size / unit.ns).toFixed(digits)} ${unit.name}`;
       if (/^[0.]+ /.test(text)) return `0 ${unit.name}`;
       return `${sinceNs < 0 ? '−' : '+'}${text}`;

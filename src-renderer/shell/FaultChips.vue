@@ -8,13 +8,14 @@ import {
   DropdownMenuTrigger,
 } from 'reka-ui';
 import { computed } from 'vue';
+import { formatDuration } from '../../src-main/api/index.ts';
 import { useWindowRoom } from '../components/window-room.ts';
 import { useControlStore } from '../stores/control.ts';
 import { useDisplayedStore } from '../stores/displayed.ts';
 import { useSelectionStore } from '../stores/selection.ts';
 import type { Breakage } from '../wording/faults.ts';
 import { breakages } from '../wording/faults.ts';
-import { counted, span } from '../wording/figures.ts';
+import { counted } from '../wording/figures.ts';
 
 /**
  * Shows the faults that are active at the cursor as chips, with their remaining time if known. While
@@ -49,7 +50,7 @@ function look(breakage: Breakage): void {
 }
 /** Formats the remaining time, such as `1.2 s`. Empty if the fault lasts until it is ended manually. */
 function left(breakage: Breakage): string {
-  return breakage.untilNs === null ? '' : span(Math.max(0, breakage.untilNs - displayed.atNs));
+  return breakage.untilNs === null ? '' : formatDuration(Math.max(0, breakage.untilNs - displayed.atNs));
 }
 </script>
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useClipboard, useTimeoutFn } from '@vueuse/core';
 import { computed, watch } from 'vue';
-import { protocolName } from '../../src-main/api/index.ts';
+import { formatMilliseconds, protocolName } from '../../src-main/api/index.ts';
 import { useEndingStore } from '../features/ending/ending-store.ts';
 import VerdictNote from '../features/ending/VerdictNote.vue';
 import { useExperimentsStore } from '../features/experiments/experiments-store.ts';
@@ -9,7 +9,7 @@ import { useAnnouncer } from '../stores/announcer.ts';
 import { useDisplayedStore } from '../stores/displayed.ts';
 import { useRunStore } from '../stores/run.ts';
 import { useViewStore } from '../stores/view.ts';
-import { bytes, count, counted, milliseconds } from '../wording/figures.ts';
+import { bytes, count, counted } from '../wording/figures.ts';
 import ChecksMark from './ChecksMark.vue';
 
 const run = useRunStore();
@@ -61,7 +61,7 @@ const gaps = computed(() => run.info?.gaps ?? 0);
 const ending = computed(() => {
   if (run.live) {
     const late = displayed.snapshot?.timerLatenessMsMax ?? null;
-    return late === null ? '' : `timers up to ${milliseconds(late)} late`;
+    return late === null ? '' : `timers up to ${formatMilliseconds(late)} late`;
   }
   if (run.info?.status === 'complete')
     return run.info.forgotten.length > 0 ? 'only time ranges around findings were kept' : 'complete trace';

@@ -1,8 +1,8 @@
 import { defineStore } from 'pinia';
 import { computed, ref, watch } from 'vue';
-import { lackOf } from '../../src-main/api/index.ts';
+import { formatDuration, lackOf } from '../../src-main/api/index.ts';
 import type { Command, CommandResult } from '../../src-main/api/index.ts';
-import { sentenceOf, span } from '../wording/figures.ts';
+import { sentenceOf } from '../wording/figures.ts';
 import { useAnnouncer } from './announcer.ts';
 import { useBridge, useConnectionStore } from './bridge.ts';
 import { useCursorStore } from './cursor.ts';
@@ -33,7 +33,8 @@ export const useControlStore = defineStore('control', () => {
     if (connection.state === 'lost') return 'the connection to the lab is lost.';
     if (!run.live) return 'this is a saved trace, so its cluster is no longer running.';
     if (stopping.value) return 'the run is being stopped.';
-    if (!cursor.atEdge) return `you are viewing ${span(cursor.behindNs)} ago. Press End to follow live.`;
+    if (!cursor.atEdge)
+      return `you are viewing ${formatDuration(cursor.behindNs)} ago. Press End to follow live.`;
     return true;
   });
 

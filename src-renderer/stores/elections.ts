@@ -1,6 +1,7 @@
 import { watch } from 'vue';
 import {
   certaintyOf,
+  formatDuration,
   FULL_COVERAGE,
   isDetectionKnown,
   qualified,
@@ -14,7 +15,6 @@ import type {
   ProtocolWords,
 } from '../../src-main/api/index.ts';
 import { electionHeadline, leaderlessText } from '../wording/election-times.ts';
-import { elapsed, span } from '../wording/figures.ts';
 import { useAnnouncer } from './announcer.ts';
 import { useRunStore } from './run.ts';
 
@@ -58,8 +58,8 @@ export function stretchSentence(
   const time = (text: string): string =>
     certainty === 'unknown' ? 'an unknown time' : qualified(text, certainty);
   if (toNs === null || toNs > atNs)
-    return `No leader has been able to ${words.toCommit} for ${time(span(Math.max(0, atNs - fromNs)))}`;
-  return `${leader ?? 'A leader'} can ${words.toCommit} again after ${time(elapsed(toNs - fromNs))}`;
+    return `No leader has been able to ${words.toCommit} for ${time(formatDuration(Math.max(0, atNs - fromNs)))}`;
+  return `${leader ?? 'A leader'} can ${words.toCommit} again after ${time(formatDuration(toNs - fromNs))}`;
 }
 
 /**

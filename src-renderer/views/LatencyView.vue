@@ -1,7 +1,14 @@
 <script setup lang="ts">
 import { computed, onUnmounted, ref, useTemplateRef } from 'vue';
 import type { RunMeasure } from '../../src-main/api/index.ts';
-import { certaintyOf, leaderlessMs, qualified } from '../../src-main/api/index.ts';
+import {
+  certaintyOf,
+  formatDuration,
+  formatMillisecondsValue,
+  formatTimestamp,
+  leaderlessMs,
+  qualified,
+} from '../../src-main/api/index.ts';
 import { defineCommands } from '../commands/registry.ts';
 import type { ChartTable } from '../components/charts/chart-table.ts';
 import ChartFrame from '../components/charts/ChartFrame.vue';
@@ -25,8 +32,7 @@ import { useCursorStore } from '../stores/cursor.ts';
 import { useRunStore } from '../stores/run.ts';
 import { useTimelineStore } from '../stores/timeline.ts';
 import { electionSum } from '../wording/election-times.ts';
-import { count, span } from '../wording/figures.ts';
-import { formatMoment, formatMs } from '../wording/time.ts';
+import { count } from '../wording/figures.ts';
 
 /**
  * The Latency view: how long the elections and operations of this run took, optionally compared with other
@@ -71,7 +77,11 @@ function showElection(at: number): void {
  * Returns a cell value. An exact value stays a number. A bound or an unknown value becomes text, both in the
  * table and in its CSV file.
  */
-function cell(measure: RunMeasure, value: number | null, format = formatMs): string | number | null {
+function cell(
+  measure: RunMeasure,
+  value: number | null,
+  format = formatMillisecondsValue,
+): string | number | null {
   const certainty = certaintyOf(measure, run.coverage, value);
   return certainty === 'exact' ? value : qualified(format(value ?? 0), certainty);
 }
@@ -79,7 +89,7 @@ const electionsTable = computed<ChartTable>(() => ({
   columns: [
     { name: 'leader' },
     { name: run.words.term, read: run.words.number },
-    { name: 'at s', read: (s) => formatMoment(s * 1e9, 3).replace(' s', '') },
+    { name: 'at s', read: (s) => formatTimestamp(s * 1e9).replace(' s', '') },
     { name: 'leaderless ms' },
     { name: 'detection ms' },
     { name: 'campaign ms' },
@@ -131,7 +141,7 @@ const throughputLines = computed(() => [
 ]);
 const operationsTable = computed<ChartTable>(() => ({
   columns: [
-    { name: 'from s', read: (s) => formatMoment(s * 1e9, 2) },
+    { name: 'from s', read: (s) => formatTimestamp(s * 1e9) },
     ...['acknowledged', 'failed', 'unknown'].map((name) => ({ name, read: count })),
     ...['p50 ms', 'p99 ms', 'longest ms'].map((name) => ({ name })),
   ],
@@ -145,7 +155,7 @@ const operationsTable = computed<ChartTable>(() => ({
 }));
 const throughputTable = computed<ChartTable>(() => ({
   columns: [
-    { name: 'from s', read: (s) => formatMoment(s * 1e9, 2) },
+    { name: 'from s', read: (s) => formatTimestamp(s * 1e9) },
     { name: 'acknowledged', read: count },
     { name: 'per second' },
   ],
@@ -265,7 +275,7 @@ onUnmounted(dispose);
       <ChartFrame
         class="min-h-48 flex-[3]"
         title="Operation latency over time"
-        :about="`request to response · ${formatMs(bucketNs / 1e6)} ms intervals · log scale`"
+        :about="`request to response · ${formatMillisecondsValue(bucketNs / 1e6)} ms intervals · log scale`"
         :legend="latencyLines.map(({ name, colour: line }) => ({ name, colour: line, form: 'line' }))"
         :table="operationsTable"
         :as-table="asTable"
@@ -296,7 +306,7 @@ onUnmounted(dispose);
         v-if="!asTable && hasOperations"
         class="min-h-40 flex-[2]"
         title="Throughput"
-        :about="`acknowledged operations per second · averaged over ${span(series.intervalNs)}`"
+        :about="`acknowledged operations per second · averaged over ${formatDuration(series.intervalNs)}`"
         :table="throughputTable"
         :as-table="false"
         :sql="operationsSql(series.intervalNs)"

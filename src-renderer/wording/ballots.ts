@@ -1,7 +1,7 @@
 /** Describes basic Paxos ballots: which ballot preempted which, what was chosen, and why. Pure. */
 import type { BallotRow, NodeBallot, NodeState, ProtocolWords } from '../../src-main/api/index.ts';
-import { counted, milliseconds } from './figures.ts';
-import { formatDuration } from './time.ts';
+import { formatDuration, formatMilliseconds } from '../../src-main/api/index.ts';
+import { counted } from './figures.ts';
 
 /** Returns a short label for a ballot's outcome or progress: `preempted by 2.n1`, `put lamp on is chosen`. */
 export function ballotOutcome({ end, by, value }: BallotRow, { number }: ProtocolWords): string {
@@ -32,7 +32,7 @@ export function ballotSentence(row: BallotRow, words: ProtocolWords): string {
     case 'chosen':
       return `${proposed}; it was chosen${took}: ${why}.`;
     case 'outbid': {
-      const then = pauseMs > 0 ? `backed off for ${milliseconds(pauseMs)}` : 'retried immediately';
+      const then = pauseMs > 0 ? `backed off for ${formatMilliseconds(pauseMs)}` : 'retried immediately';
       return `${proposed}; it was preempted by ${by === null ? 'a higher ballot' : words.number(by)}${took} (${why}) and ${then}.`;
     }
     case 'given-up':

@@ -1,5 +1,5 @@
 import type { ClaimFigure, ClaimReport, ClaimVerdict } from '../../src-main/api/index.ts';
-import { formatMs, groupThousands } from './time.ts';
+import { formatMillisecondsValue, grouped } from '../../src-main/api/index.ts';
 
 /** The symbol and colour of each claim verdict. The symbol conveys the verdict without relying on colour. */
 export const CLAIM_VERDICTS: Readonly<Record<ClaimVerdict, { sign: string; tone: string }>> = {
@@ -51,15 +51,15 @@ export function verdictDoubt({ measured }: ClaimReport): string | null {
 export function claimValue({ value, unit }: Pick<ClaimFigure, 'value' | 'unit'>): string {
   if (value === null) return '–';
   const isWhole = unit !== 'ms' && Math.abs(value - Math.round(value)) < NOT_WHOLE_MIN;
-  const number = isWhole ? groupThousands(value) : formatMs(value);
+  const number = isWhole ? grouped(value) : formatMillisecondsValue(value);
   if (unit === '') return number;
   return unit === 'times' ? `${number}×` : `${number} ${unit}`;
 }
 
 /** Formats the condition that a claim expects: `should be at most 1,500 ms`. */
 export function claimDemand(wanted: string): string {
-  const grouped = wanted.replace(/\d{4,}/g, (digits) => groupThousands(Number(digits)));
-  return `should be ${grouped.replace(/ times$/, '×')}`;
+  const digits = wanted.replace(/\d{4,}/g, (digits) => grouped(Number(digits)));
+  return `should be ${digits.replace(/ times$/, '×')}`;
 }
 
 const TALLY: readonly (readonly [ClaimVerdict, string, string])[] = [

@@ -4,21 +4,21 @@
  */
 import {
   certaintyOf,
+  formatDuration,
   FULL_COVERAGE,
+  getMillisecondsDecimals,
+  grouped,
   leaderlessMs,
   measureText,
-  millisecondsDecimals,
   qualified,
   RAFT_WORDS,
   termText,
 } from '../../src-main/api/index.ts';
 import type { Coverage, ElectionRow, LeaderlessRow, ProtocolWords } from '../../src-main/api/index.ts';
-import { elapsed } from './figures.ts';
-import { groupThousands } from './time.ts';
 
 /** Formats an election's leaderless time: `493 ms`, `at least 59.3 s` or `unknown`. */
 export function leaderlessText(election: ElectionRow, coverage: Coverage = FULL_COVERAGE): string {
-  return measureText('leaderless', coverage, leaderlessMs(election), (ms) => elapsed(ms * 1e6));
+  return measureText('leaderless', coverage, leaderlessMs(election), (ms) => formatDuration(ms * 1e6));
 }
 
 /** Returns the headline for an election: `493 ms without a leader`. */
@@ -37,10 +37,10 @@ export function electionParts(election: ElectionRow): {
   campaign: string;
   commit: string;
 } {
-  const decimals = millisecondsDecimals(leaderlessMs(election));
+  const decimals = getMillisecondsDecimals(leaderlessMs(election));
   const parts = [election.detectionMs, election.campaignMs, election.firstCommitMs ?? 0];
   const [detection = '', campaign = '', commit = ''] = roundParts(parts, decimals).map((ms) =>
-    decimals > 0 ? ms.toFixed(decimals) : groupThousands(ms),
+    decimals > 0 ? ms.toFixed(decimals) : grouped(ms),
   );
   return { detection, campaign, commit };
 }
@@ -101,7 +101,7 @@ export function interruptionSum(
   words: ProtocolWords = RAFT_WORDS,
   coverage: Coverage = FULL_COVERAGE,
 ): string {
-  const time = qualified(elapsed((toNs ?? fromNs) - fromNs), certaintyOf('leaderless', coverage));
+  const time = qualified(formatDuration((toNs ?? fromNs) - fromNs), certaintyOf('leaderless', coverage));
   return `${time}, no election${endedBy === 'quorum' ? `, ${words.nothingToCommit}` : ''}`;
 }
 

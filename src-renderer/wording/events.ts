@@ -1,5 +1,12 @@
 /** Lists an event's fields as names and values for the inspector. Pure. */
-import { describeMembers, RAFT_WORDS, valueInWords } from '../../src-main/api/index.ts';
+import {
+  describeMembers,
+  formatDuration,
+  formatEventTimestamp,
+  formatMilliseconds,
+  RAFT_WORDS,
+  valueInWords,
+} from '../../src-main/api/index.ts';
 import type { EventDetail, ProtocolWords, TraceEvent, Via } from '../../src-main/api/index.ts';
 import type { Fact } from './message-fields.ts';
 
@@ -75,9 +82,9 @@ function fieldWords(name: string): string {
 function valueWords(name: string, value: unknown, words: ProtocolWords): string {
   if (value === null) return 'none';
   if (typeof value === 'string' && name === 'reason') return words.reason(value);
-  if (typeof value === 'number' && name === 'deadlineNs') return `${(value / 1e9).toFixed(6)} s`;
-  if (typeof value === 'number' && name.endsWith('Ns')) return `${(value / 1e6).toFixed(3)} ms`;
-  if (typeof value === 'number' && name.endsWith('Ms')) return `${value.toFixed(1)} ms`;
+  if (typeof value === 'number' && name === 'deadlineNs') return formatEventTimestamp(value);
+  if (typeof value === 'number' && name.endsWith('Ns')) return formatDuration(value);
+  if (typeof value === 'number' && name.endsWith('Ms')) return formatMilliseconds(value);
   if (typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean')
     return String(value);
   if (Array.isArray(value)) return valueInWords(value);

@@ -1,9 +1,5 @@
 /** Formats numbers for the UI, with their units and a stable width for their magnitude. */
-import { millisecondsText as milliseconds, spanText as span } from '../../src-main/api/index.ts';
-import type { Nanoseconds } from '../../src-main/api/index.ts';
-
 export { capital, sizeText as bytes } from '../../src-main/api/index.ts';
-export { milliseconds, span };
 
 const plain = new Intl.NumberFormat('en');
 
@@ -15,14 +11,6 @@ export function count(value: number): string {
 /** Formats a count with a singular or plural noun: `1 node`, `5 nodes`. */
 export function counted(value: number, one: string, many = `${one}s`): string {
   return `${count(value)} ${value === 1 ? one : many}`;
-}
-
-/** Durations from this length upwards are shown in seconds, because `59,296 ms` is hard to read. */
-const IN_SECONDS_NS = 10e9;
-
-/** Formats a duration in milliseconds or seconds: `812 ms`, `59.3 s`. */
-export function elapsed(ns: Nanoseconds): string {
-  return ns < IN_SECONDS_NS ? milliseconds(ns / 1e6) : span(ns);
 }
 
 /** Returns the number of decimal places needed to distinguish timestamps at a given playback speed. */

@@ -1,7 +1,13 @@
-import { appliedOf, RAFT_WORDS, toldIndex } from '../../src-main/api/index.ts';
+import {
+  appliedOf,
+  formatDuration,
+  formatMilliseconds,
+  RAFT_WORDS,
+  toldIndex,
+} from '../../src-main/api/index.ts';
 import type { NodeState, ProtocolWords } from '../../src-main/api/index.ts';
 import { stageWords } from './ballots.ts';
-import { count, milliseconds, span } from './figures.ts';
+import { count } from './figures.ts';
 
 /** Lists a node's process, vote, log and disk state at a point in time, as pairs of label and value. */
 export function nodeFacts(
@@ -34,13 +40,16 @@ export function nodeFacts(
         : 'none',
     ],
     ['durable up to', indexText(node, 'durableIndex')],
-    ['last fsync', node.lastSyncNs === null ? '—' : milliseconds(node.lastSyncNs / 1e6)],
+    ['last fsync', node.lastSyncNs === null ? '—' : formatMilliseconds(node.lastSyncNs / 1e6)],
   );
   // A message from the leader resets a follower's timer without a trace event, so the recorded deadline is
   // only a lower bound.
   const leftNs = (node.electionDeadlineNs ?? 0) - atNs;
   if (node.status === 'running' && node.role !== 'leader' && leftNs > 0)
-    facts.push(['times out', `in ${span(leftNs)}${node.role === 'follower' ? ' at the earliest' : ''}`]);
+    facts.push([
+      'times out',
+      `in ${formatDuration(leftNs)}${node.role === 'follower' ? ' at the earliest' : ''}`,
+    ]);
   if (!node.error || failed) return facts;
   if (node.refusedLogs === undefined)
     facts.push(['last rejection', `sent or received: ${words.reason(node.error)}`]);
@@ -93,5 +102,5 @@ export function logWords(
 /** Describes a leader's lease. The trace records when a lease is acquired and lost, but not its renewals. */
 function leaseWords({ lease }: NodeState, atNs: number): string {
   if (lease === null) return 'none';
-  return `held for ${span(Math.max(0, atNs - lease.sinceNs))}, ${milliseconds(lease.forMs)} per renewal`;
+  return `held for ${formatDuration(Math.max(0, atNs - lease.sinceNs))}, ${formatMilliseconds(lease.forMs)} per renewal`;
 }

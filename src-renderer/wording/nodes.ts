@@ -1,7 +1,7 @@
-import { RAFT_WORDS } from '../../src-main/api/index.ts';
+import { formatDuration, RAFT_WORDS } from '../../src-main/api/index.ts';
 import type { NodeState, ProtocolWords } from '../../src-main/api/index.ts';
 import { ownBallotWords } from './ballots.ts';
-import { count, counted, span } from './figures.ts';
+import { count, counted } from './figures.ts';
 
 const DOWN = new Set(['killed', 'stopped', 'failed']);
 
@@ -20,7 +20,7 @@ export function roleWord(
 
 /** Describes a node's state and its duration: `leader of term 5 for 0.4 s`, `killed 0.9 s ago`. */
 export function nodeSentence(node: NodeState, atNs: number, words: ProtocolWords = RAFT_WORDS): string {
-  const since = (ns: number): string => span(Math.max(0, atNs - ns));
+  const since = (ns: number): string => formatDuration(Math.max(0, atNs - ns));
   const standing = words.roleIn(node.role, node.term);
   if (node.status === 'running') return `${standing} for ${since(node.roleSinceNs)}`;
   if (node.status === 'absent') return 'not started yet';
@@ -62,7 +62,7 @@ export function nodeDetail(
   words: ProtocolWords = RAFT_WORDS,
 ): string {
   if (isDown(node) || node.status === 'paused') {
-    return `${span(Math.max(0, atNs - node.statusSinceNs))}${node.status === 'paused' ? '' : ' ago'}`;
+    return `${formatDuration(Math.max(0, atNs - node.statusSinceNs))}${node.status === 'paused' ? '' : ' ago'}`;
   }
   if (node.status !== 'running') return '';
   const doing = task(node);

@@ -1,9 +1,9 @@
 /** The drawing of the Timeline in the real desktop window: one window over one trace for all that can be seen in a saved run. */
 import type { Locator, Page } from 'playwright';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { formatTimestamp } from '../../src-main/trace/model/time-format.ts';
 import { skipIfMissing } from '../runner/missing.ts';
 import type { DrawnFrame } from '../../src-renderer/features/timeline/frame-log.ts';
-import { formatMoment } from '../../src-renderer/wording/time.ts';
 import { expectAccessible } from './harness/accessible.ts';
 import { inWindow } from './harness/every-window.ts';
 import { framesPass } from './harness/frames.ts';
@@ -240,7 +240,7 @@ inWindow('desktop', 'the Timeline of a live run', (open) => {
     await page.evaluate(() => (window.timelineFrames = []));
     // The recording goes on: the strip of the whole run grows, the view does not move.
     const cursor = page.getByRole('slider', { name: 'Part of the run that is shown' });
-    const place = `${formatMoment(stood.fromNs, 3)} to ${formatMoment(stood.toNs, 3)}`;
+    const place = `${formatTimestamp(stood.fromNs, 3)} to ${formatTimestamp(stood.toNs, 3)}`;
     await expect.poll(() => cursor.getAttribute('aria-valuetext')).toBe(place);
     const share = Number(await cursor.getAttribute('aria-valuenow'));
     await expect

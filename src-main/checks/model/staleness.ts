@@ -4,6 +4,7 @@
  */
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { ProtocolWords } from '../../trace/model/protocol-words.ts';
+import { formatMilliseconds } from '../../trace/model/time-format.ts';
 
 /** The median and maximum lag of stale reads. An up-to-date read has a lag of 0. */
 export interface Staleness {
@@ -63,6 +64,8 @@ export function stalenessText({ answers, ...behind }: Staleness, words: Protocol
   const { medianMs, medianEntries, worstMs, worstEntries } = behind;
   const of = answers === 1 ? 'The only stale read was' : `Half of the ${answers} stale reads were at most`;
   const worst =
-    answers === 1 ? '' : `; the worst lag was ${worstMs.toFixed(1)} ms and ${entriesText(worstEntries)}`;
-  return `${of} ${medianMs.toFixed(1)} ms and ${entriesText(medianEntries)} behind the ${newestCommit}${worst}.`;
+    answers === 1
+      ? ''
+      : `; the worst lag was ${formatMilliseconds(worstMs)} and ${entriesText(worstEntries)}`;
+  return `${of} ${formatMilliseconds(medianMs)} and ${entriesText(medianEntries)} behind the ${newestCommit}${worst}.`;
 }

@@ -1,4 +1,5 @@
 /** Checks a trace: the protocol's invariants and the linearizability of the client history. */
+import { formatEventTimestamp } from '../../trace/model/time-format.ts';
 import { createChecks } from '../model/checks.ts';
 import { Unfit, type HistoryCall } from '../histories/history-call.ts';
 import type { Interpretation } from '../histories/interpret.ts';
@@ -248,5 +249,5 @@ function tellUnfit(error: unknown): never {
 }
 
 function momentText(ns: Nanoseconds): string {
-  return ns < 0 ? 'the start' : `${(ns / 1e9).toFixed(6)} s`;
+  return ns < 0 ? 'the start' : formatEventTimestamp(ns);
 }

@@ -5,6 +5,7 @@ import { parseOperation } from '../../consensus/kv/sessions.ts';
 import type { ChainHash, Configuration, LogIndex, NodeId } from '../../consensus/replica.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { ClusterState, NodeState } from '../../trace/model/state.ts';
+import { formatTimestamp } from '../../trace/model/time-format.ts';
 import { workloadForm, type WorkloadAsked } from '../../trace/model/workload.ts';
 import { TraceConnection } from '../../trace/reader/connection.ts';
 import { stateAt } from '../../trace/reader/queries/state-at.ts';
@@ -49,7 +50,7 @@ export function restore({ traceFile, atNs, folder }: RestoreRequest): Restored {
     });
     if (nodes.every(({ facts }) => facts.status === 'down'))
       throw new NotRestorable(
-        `No node was up at ${seconds(atNs)}. Choose a time at which at least one node was up.`,
+        `No node was up at ${formatTimestamp(atNs)}. Choose a time at which at least one node was up.`,
       );
     writeDisks(nodes, { folder, protocol, sessions: hadSessions(trace.database) });
     const leader = leaderOf(state);
@@ -72,7 +73,9 @@ export function restore({ traceFile, atNs, folder }: RestoreRequest): Restored {
 function demandWithin(trace: TraceConnection, atNs: Nanoseconds): void {
   const endNs = trace.statement('SELECT duration_ns FROM run').pluck().get() as number;
   if (atNs > endNs)
-    throw new NotRestorable(`${seconds(atNs)} is after the end of the run, which lasts ${seconds(endNs)}.`);
+    throw new NotRestorable(
+      `${formatTimestamp(atNs)} is after the end of the run, which lasts ${formatTimestamp(endNs)}.`,
+    );
   if (forgottenToNs(trace.database) > 0)
     throw new NotRestorable(
       'Only parts of this run were kept, so the earlier log entries are missing. To fork a run, record it with --keep all.',
@@ -108,9 +111,9 @@ function demandKnown(
     const when =
       startedNs === null
         ? 'and it never did'
-        : `until ${seconds(startedNs)}. Fork the run at that time or later`;
+        : `until ${formatTimestamp(startedNs)}. Fork the run at that time or later`;
     throw new NotRestorable(
-      `${id} cannot be restored at ${seconds(atNs)}: it ${startedNs === null ? 'had not started,' : 'did not start'} ${when}.`,
+      `${id} cannot be restored at ${formatTimestamp(atNs)}: it ${startedNs === null ? 'had not started,' : 'did not start'} ${when}.`,
     );
   }
   const gap = trace
@@ -121,7 +124,7 @@ function demandKnown(
     .get(atNs, id, incarnation) as { first: number; last: number } | undefined;
   if (gap !== undefined)
     throw new NotRestorable(
-      `${id} cannot be restored: its events ${gap.first} to ${gap.last} are missing from the trace, so its log and vote at ${seconds(atNs)} are unknown. Choose a time before the gap, or after the node's next start.`,
+      `${id} cannot be restored: its events ${gap.first} to ${gap.last} are missing from the trace, so its log and vote at ${formatTimestamp(atNs)} are unknown. Choose a time before the gap, or after the node's next start.`,
     );
 }
 
@@ -207,8 +210,4 @@ function highestNumber(nodes: readonly NodeAtMoment[]): number {
     for (const { id } of [...log, ...open])
       if (id !== undefined) highest = Math.max(highest, parseOperation(id)?.number ?? 0);
   return highest;
-}
-
-function seconds(ns: Nanoseconds): string {
-  return `${(ns / 1e9).toFixed(3)} s`;
 }

@@ -4,6 +4,7 @@ import type { NodeId, Term } from '../../consensus/replica.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import { describeMembers } from '../../trace/model/members.ts';
 import type { NodeState } from '../../trace/model/state.ts';
+import { formatMilliseconds } from '../../trace/model/time-format.ts';
 import { expectedWrites, IN_FLIGHT_MS, type ExpectedWrites } from '../expected-writes.ts';
 import { describeCondition } from '../language/describe-condition.ts';
 import type { Expectation } from '../language/expectation.ts';
@@ -88,7 +89,7 @@ export class ExpectNow {
     const seen = await this.#shown(withinMs, text, (shown, elected) => leaderOf(shown) ?? elected[0]);
     if (seen === undefined) return notRecorded(text);
     const { found, afterMs } = seen;
-    const measured = found === undefined ? 'no leader' : `${found} after ${afterMs.toFixed(0)} ms`;
+    const measured = found === undefined ? 'no leader' : `${found} after ${formatMilliseconds(afterMs)}`;
     return { text, met: found !== undefined, measured };
   }
 
@@ -168,7 +169,7 @@ export class ExpectNow {
     });
     if (seen === undefined) return notRecorded(text);
     const met = seen.found === true;
-    return { text, met, measured: met ? `after ${seen.afterMs.toFixed(0)} ms` : 'none' };
+    return { text, met, measured: met ? `after ${formatMilliseconds(seen.afterMs)}` : 'none' };
   }
 
   async #noLeaderChange(forMs: number): Promise<MetExpectation> {

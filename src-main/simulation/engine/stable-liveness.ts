@@ -1,5 +1,6 @@
 import type { NodeId } from '../../consensus/replica.ts';
 import type { EventHead, EventPayload, Nanoseconds } from '../../trace/model/events.ts';
+import { formatDuration } from '../../trace/model/time-format.ts';
 import type { StablePhase } from '../schedule/schedule.ts';
 import type { RunFinding } from './finding.ts';
 
@@ -55,18 +56,14 @@ export class StableLiveness {
     const { atNs, commitWithinNs, settleWithinNs } = this.#plan;
     const whoever = `although ${this.#healthy} were healthy and connected`;
     if (!this.#committed && nowNs >= atNs + commitWithinNs)
-      return liveness(nowNs, `no commit within ${inMs(commitWithinNs)}, ${whoever}`);
+      return liveness(nowNs, `no commit within ${formatDuration(commitWithinNs)}, ${whoever}`);
     const isRestless = this.#committed && this.#isCalm && this.#settledNs === undefined;
     if (!isRestless || nowNs < atNs + settleWithinNs) return undefined;
-    const text = `${this.#changes} leader changes within ${inMs(settleWithinNs)} (last leader: ${this.#leader ?? 'none'}), ${whoever}`;
+    const text = `${this.#changes} leader changes within ${formatDuration(settleWithinNs)} (last leader: ${this.#leader ?? 'none'}), ${whoever}`;
     return liveness(nowNs, text);
   }
 }
 
 function liveness(atNs: Nanoseconds, text: string): RunFinding {
   return { rule: 'liveness', atNs, text, events: [] };
-}
-
-function inMs(ns: Nanoseconds): string {
-  return `${(ns / 1e6).toFixed(0)} ms`;
 }

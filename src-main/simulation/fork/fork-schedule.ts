@@ -5,6 +5,7 @@
 import { changedOptions } from '../../consensus/protocol-record.ts';
 import { protocolNamed, type OptionChanges, type ProtocolOptions } from '../../consensus/protocols.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
+import { formatTimestamp } from '../../trace/model/time-format.ts';
 import type { Action, ForkOrigin, Schedule, StablePhase } from '../schedule/schedule.ts';
 
 /** How a fork differs from the original run. Omitted fields are unchanged. */
@@ -37,7 +38,7 @@ export function forkSchedule(schedule: Schedule, from: ForkOrigin, continuation:
   const early = instead?.find(({ atNs }) => atNs <= forkNs);
   if (early !== undefined)
     throw new RangeError(
-      `The action "${early.kind === 'fault' ? early.fault.type : early.kind}" at ${seconds(early.atNs)} must come after the fork point at ${seconds(from.atNs)}.`,
+      `The action "${early.kind === 'fault' ? early.fault.type : early.kind}" at ${formatTimestamp(early.atNs)} must come after the fork point at ${formatTimestamp(from.atNs)}.`,
     );
   const before = schedule.actions.filter(({ atNs }) => atNs <= from.atNs);
   const after = instead ?? schedule.actions.filter(({ atNs }) => atNs > from.atNs);
@@ -92,8 +93,4 @@ function stableAfter(
     settleWithinNs: Math.round(stable.settleWithinNs * times),
     calmNs: Math.round(stable.calmNs * times),
   };
-}
-
-function seconds(ns: Nanoseconds): string {
-  return `${(ns / 1e9).toFixed(3)} s`;
 }

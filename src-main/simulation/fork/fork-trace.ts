@@ -3,6 +3,7 @@
  * run as a trace.
  */
 import path from 'node:path';
+import { formatTimestamp } from '../../trace/model/time-format.ts';
 import { writeSimulatedTrace } from '../write-trace.ts';
 import type { ForkedSimulation, ForkSimulation } from './fork-request.ts';
 import { demandSamePrefix } from './same-prefix.ts';
@@ -19,12 +20,10 @@ export async function forkTrace(request: ForkSimulation): Promise<ForkedSimulati
   const same = demandSamePrefix(traceFile, file, atNs);
   if (endedNs <= atNs) {
     const why = finding === undefined ? 'its schedule ended' : `it violated ${finding.rule}`;
-    throw new Error(`The run stopped at ${seconds(endedNs)} because ${why}. Choose an earlier fork point.`);
+    throw new Error(
+      `The run stopped at ${formatTimestamp(endedNs)} because ${why}. Choose an earlier fork point.`,
+    );
   }
   const broken = finding === undefined ? null : { rule: finding.rule, text: finding.text };
   return { sameEvents: same, events, endedNs, finding: broken };
-}
-
-function seconds(ns: number): string {
-  return `${(ns / 1e9).toFixed(3)} s`;
 }

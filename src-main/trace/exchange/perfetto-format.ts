@@ -5,7 +5,6 @@
  */
 import { createHash } from 'node:crypto';
 import type { NodeId, Term } from '../../consensus/replica.ts';
-import { millisecondsText } from '../model/amounts.ts';
 import { certaintyOf, measureText, type RunMeasure } from '../model/certainty.ts';
 import { coverageNotes } from '../model/coverage.ts';
 import { describeEvent } from '../model/describe.ts';
@@ -17,6 +16,7 @@ import { wordsOf } from '../model/protocols.ts';
 import { initialState, reduce } from '../model/reducer.ts';
 import { appliedOf } from '../model/state.ts';
 import type { NodeState } from '../model/state.ts';
+import { formatMilliseconds } from '../model/time-format.ts';
 import { elections } from '../reader/queries/overview.ts';
 import { carriedEntries } from './carried-entries.ts';
 import type { TraceSource } from './exporting.ts';
@@ -83,7 +83,7 @@ class TraceEvents {
           : measureText('splitVotes', coverage, splitVotes),
         ...(isExact('leaderless')
           ? {}
-          : { leaderless: measureText('leaderless', coverage, leaderlessMs(election), millisecondsText) }),
+          : { leaderless: measureText('leaderless', coverage, leaderlessMs(election), formatMilliseconds) }),
       };
       this.#async('b', 'election', `e${number}`, name, startedNs, args);
       this.#async('e', 'election', `e${number}`, name, endNs);

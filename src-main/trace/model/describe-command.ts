@@ -2,6 +2,7 @@
 import type { TraceEvent } from './events.ts';
 import { describeRecorded } from './faults/describe-fault.ts';
 import { capital, type ProtocolWords } from './protocol-words.ts';
+import { formatTimestamp } from './time-format.ts';
 import { toldCommand } from './told-command.ts';
 import { valueInWords } from './value-words.ts';
 
@@ -218,7 +219,7 @@ function clientAction(fields: Fields): Action | undefined {
 function runAction(fields: Fields, { entries, committed }: ProtocolWords): Action | undefined {
   const command = toldCommand(fields);
   if (command?.kind === 'fork' && command.from !== undefined)
-    return ['fork', `this run from “${command.from.title}” at ${(command.from.atNs / 1e9).toFixed(3)} s`];
+    return ['fork', `this run from “${command.from.title}” at ${formatTimestamp(command.from.atNs)}`];
   if (command?.kind === 'fork-checked')
     return [
       'confirm',
@@ -226,7 +227,7 @@ function runAction(fields: Fields, { entries, committed }: ProtocolWords): Actio
     ];
   switch (fields['kind']) {
     case 'wait':
-      return ['start', `waiting for “${text(fields['until'])}”`];
+      return ['start', `waiting until ${text(fields['until'])}`];
     case 'end':
       return ['end', 'the run'];
     case 'stable-phase':

@@ -1,5 +1,6 @@
 /** Describes the warnings found in the logs of external servers. Pure. */
 import type { Complaint, TraceEvent } from './events.ts';
+import { formatDuration } from './time-format.ts';
 
 /** The singular and plural description of each warning. */
 const WORDS: Readonly<Record<Complaint, readonly [one: string, several: string]>> = {
@@ -20,11 +21,7 @@ export function describeComplaint(event: Extract<TraceEvent, { kind: 'complaint'
   const { source, about, times, forNs, worstNs } = event;
   const [one, several] = WORDS[about];
   const what = times === 1 ? one : `${times} ${several}`;
-  const during = times === 1 || forNs < 1e9 ? '' : ` within ${seconds(forNs)}`;
-  const worst = worstNs === undefined ? '' : `, ${times === 1 ? '' : 'at worst '}${seconds(worstNs)}`;
+  const during = times === 1 || forNs < 1e9 ? '' : ` within ${formatDuration(forNs)}`;
+  const worst = worstNs === undefined ? '' : `, ${times === 1 ? '' : 'at worst '}${formatDuration(worstNs)}`;
   return `${source} reports ${what}${during}${worst}`;
-}
-
-function seconds(ns: number): string {
-  return ns < 1e9 ? `${Math.round(ns / 1e6)} ms` : `${(ns / 1e9).toFixed(1)} s`;
 }

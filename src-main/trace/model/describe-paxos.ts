@@ -1,6 +1,7 @@
 /** Describes the Paxos events for which Raft's terminology would be misleading. Pure. */
 import type { TraceEvent } from './events.ts';
 import type { ProtocolWords } from './protocol-words.ts';
+import { formatMilliseconds } from './time-format.ts';
 
 type Said<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { kind: Kind }>;
 
@@ -85,7 +86,7 @@ function describeBallot(event: Said<'ballot'>, { number, reason }: ProtocolWords
       const next =
         pauseMs === undefined || pauseMs === 0
           ? 'retries immediately'
-          : `backs off for ${pauseMs.toFixed(0)} ms`;
+          : `backs off for ${formatMilliseconds(pauseMs)}`;
       return `${source}'s ${ballot} for slot ${slot} is preempted by ${by === undefined ? 'a higher ballot' : number(by)}: ${why}. ${source} ${next}`;
     }
   }

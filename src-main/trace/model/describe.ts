@@ -10,6 +10,7 @@ import { hasBallots, wordsOf } from './protocols.ts';
 import { termText } from './state.ts';
 import { describeRecorded } from './faults/describe-fault.ts';
 import { countOutcomes } from './rule-outcome.ts';
+import { formatDuration, formatMilliseconds, formatTimestamp } from './time-format.ts';
 
 /**
  * Describes an event in one sentence.
@@ -62,7 +63,7 @@ function describeReplica(event: TraceEvent): string | undefined {
     case 'progress':
       return describeProgress(event);
     case 'timer-armed':
-      return `${source} sets its ${event.timer} timer to ${figure(event.timeoutMs)} ms`;
+      return `${source} sets its ${event.timer} timer to ${formatMilliseconds(event.timeoutMs)}`;
     case 'refuse':
       return event.peer === source
         ? `${source} rejects ${event.what}: ${event.reason}`
@@ -106,7 +107,7 @@ function describeNode(event: TraceEvent, words: ProtocolWords): string | undefin
     case 'node-stopped':
       return `${source} stops: ${event.reason}`;
     case 'timer-fired':
-      return `${source}'s ${event.timer} timer fires, ${figure(event.lateNs / 1e6)} ms late`;
+      return `${source}'s ${event.timer} timer fires, ${formatDuration(event.lateNs)} late`;
     case 'send':
       return `${source} sends ${event.type} (${words.named(event.term)}) to ${event.to}`;
     case 'arrive':
@@ -144,7 +145,7 @@ function describeNode(event: TraceEvent, words: ProtocolWords): string | undefin
 
 function describeSync(event: Extract<TraceEvent, { kind: 'persist-completed' }>): string {
   const held = `${event.source} has synced its log to disk up to index ${event.lastIndex}`;
-  return event.untold === undefined ? `${held}, in ${figure(event.tookNs / 1e6)} ms` : held;
+  return event.untold === undefined ? `${held}, in ${formatDuration(event.tookNs)}` : held;
 }
 
 function describeStart(event: Extract<TraceEvent, { kind: 'node-started' }>, words: ProtocolWords): string {
@@ -223,16 +224,12 @@ function describeSurroundings(event: TraceEvent, words: ProtocolWords): string {
       return `The trace is missing ${range('event', 'events', event.fromSeq, event.toSeq)} of ${whose}`;
     }
     case 'forgotten':
-      return `Detailed events from here to ${seconds(event.toNs)} were discarded, because there was no finding nearby`;
+      return `Detailed events from here to ${formatTimestamp(event.toNs)} were discarded, because there was no finding nearby`;
     case 'verdict':
       return describeVerdict(event);
     default:
       return `${event.source} records ${event.kind}`;
   }
-}
-
-function seconds(ns: number): string {
-  return `${(ns / 1e9).toFixed(1)} s`;
 }
 
 function describeVerdict({ rules }: Extract<TraceEvent, { kind: 'verdict' }>): string {
@@ -301,9 +298,4 @@ function positions(
 
 function range(one: string, several: string, first: number, last: number): string {
   return first === last ? `${one} ${first}` : `${several} ${first}–${last}`;
-}
-
-/** Formats a number with at most three decimal places. */
-function figure(value: number): string {
-  return String(Math.round(value * 1000) / 1000);
 }

@@ -10,7 +10,7 @@ const LOG_BEHIND = /^log (\d+)@(\d+) behind (\d+)@(\d+)$/;
 const OTHER_LEADER = /^(n\d+) leads (?:term|ballot) \d+$/;
 const OWN_VALUE = /^its own: nobody of [\w, ]+ has accepted any$/;
 const CAS_MISMATCH = /^(?=.* holds ).*(?:nothing|"), not (?:nothing|")/s;
-const BALLOT_NUMBER = /\b(ballot|below|this is) (\d{3,})\b/g;
+const BALLOT_NUMBER = /\b(ballot|below|this is) (\d{3,})\b(?!\.n\d)/g;
 
 /** The kinds of events for which {@link releasedReasonFacts} can return a code. */
 export const CODED_KINDS: readonly EventKind[] = ['role', 'refuse', 'answer', 'ballot'];

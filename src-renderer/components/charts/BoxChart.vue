@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Chart, ChartConfiguration, Plugin, Scale } from 'chart.js';
 import { ref } from 'vue';
-import { formatMs } from '../../wording/time.ts';
+import { formatMillisecondsValue } from '../../../src-main/api/index.ts';
 import type { Box } from './boxes.ts';
 import { tooltipLook, useChartLook } from './chart-look.ts';
 import type { ChartLook } from './chart-look.ts';
@@ -104,8 +104,8 @@ function configuration(): ChartConfiguration<'bar'> {
               if (!row) return '';
               const read = (part: 'quarter' | 'median' | 'threeQuarters'): string =>
                 row.box[part] === Infinity
-                  ? `at least ${formatMs(row.least[part])}`
-                  : formatMs(row.box[part]);
+                  ? `at least ${formatMillisecondsValue(row.least[part])}`
+                  : formatMillisecondsValue(row.box[part]);
               return `median ${read('median')} ${props.unit}, quartiles ${read('quarter')} and ${read('threeQuarters')}`;
             },
             footer: ([item]) => {

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import type { Chart, ChartConfiguration } from 'chart.js';
 import { computed, ref } from 'vue';
+import { formatMillisecondsValue } from '../../../src-main/api/index.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { formatMs } from '../../wording/time.ts';
 import { tooltipLook, useChartLook } from './chart-look.ts';
 import { useChart } from './chart.ts';
 
@@ -85,7 +85,7 @@ function configuration(): ChartConfiguration<'bar'> {
           ...tooltipLook(look.value),
           callbacks: {
             title: (items) => props.bars[items[0]?.dataIndex ?? -1]?.title ?? '',
-            label: (item) => `${item.dataset.label ?? ''} ${formatMs(Number(item.raw))} ms`,
+            label: (item) => `${item.dataset.label ?? ''} ${formatMillisecondsValue(Number(item.raw))} ms`,
             footer: (items) => {
               const bar = props.bars[items[0]?.dataIndex ?? -1];
               return bar ? `${bar.sum}\nClick to show in the Timeline` : '';

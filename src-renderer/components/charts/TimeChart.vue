@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import type { Chart, ChartConfiguration } from 'chart.js';
 import { computed, ref, shallowRef } from 'vue';
+import { formatTimestamp } from '../../../src-main/api/index.ts';
 import { chooseTicks } from '../../drawing/ticks.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
-import { formatMoment } from '../../wording/time.ts';
 import { tooltipLook, useChartLook } from './chart-look.ts';
 import { useChart } from './chart.ts';
 import { curveLabels } from './curve-labels.ts';
@@ -125,7 +125,7 @@ function configuration(): ChartConfiguration<'line'> {
         tooltip: {
           ...tooltipLook(look.value),
           callbacks: {
-            title: (items) => formatMoment((items[0]?.parsed.x ?? 0) * 1e9, 3),
+            title: (items) => formatTimestamp((items[0]?.parsed.x ?? 0) * 1e9),
             label: (item) =>
               `${item.dataset.label ?? ''} ${item.parsed.y === null ? '–' : format(item.parsed.y)}`,
           },

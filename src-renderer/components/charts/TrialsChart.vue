@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Chart, ChartConfiguration } from 'chart.js';
 import { computed, ref, shallowRef } from 'vue';
-import { formatMs } from '../../wording/time.ts';
+import { formatMillisecondsValue } from '../../../src-main/api/index.ts';
 import type { Brush, PlotPlace } from './brush.ts';
 import { boxOfBrush, brushBetween, isWithin } from './brush.ts';
 import { tooltipLook, useChartLook } from './chart-look.ts';
@@ -88,7 +88,7 @@ function configuration(): ChartConfiguration<'scatter'> {
             title: ([item]) => `trial ${item?.parsed.x ?? ''}`,
             label: (item) => {
               const dot = props.dots[item.dataIndex];
-              return `${dot?.open ? 'timed out after ' : ''}${formatMs(dot?.value ?? 0)} ${props.unit}`;
+              return `${dot?.open ? 'timed out after ' : ''}${formatMillisecondsValue(dot?.value ?? 0)} ${props.unit}`;
             },
             footer: () => 'Click to open the trace, or drag to select',
           },

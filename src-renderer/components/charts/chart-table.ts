@@ -1,6 +1,5 @@
 /** The data behind a chart, for its table view and for CSV export. */
-import { csvLine } from '../../../src-main/api/index.ts';
-import { formatMs } from '../../wording/time.ts';
+import { csvLine, formatMillisecondsValue } from '../../../src-main/api/index.ts';
 
 export interface TableColumn {
   readonly name: string;
@@ -21,7 +20,7 @@ export interface ChartTable {
 
 export function readCell(cell: string | number | null, column: TableColumn | undefined): string {
   if (cell === null) return '–';
-  return typeof cell === 'string' ? cell : (column?.read ?? formatMs)(cell);
+  return typeof cell === 'string' ? cell : (column?.read ?? formatMillisecondsValue)(cell);
 }
 
 export function tableCsv({ columns, rows }: ChartTable): string {

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
+import { formatTimestamp } from '../../../src-main/api/index.ts';
 import ModalDialog from '../../components/ModalDialog.vue';
-import { formatMoment } from '../../wording/time.ts';
 import { useBookmarksStore } from './bookmarks-store.ts';
 
 /** The dialog for entering or editing the title and note of a bookmark. */
@@ -20,7 +20,7 @@ const NOTE_MAX = 4_000;
     @close="bookmarks.discard()"
   >
     <template #description>
-      <span class="mono">{{ draft ? formatMoment(draft.atNs, 6) : '' }}</span>
+      <span class="mono">{{ draft ? formatTimestamp(draft.atNs) : '' }}</span>
       – saved in the trace file, so anyone who opens the file sees it.
     </template>
     <form v-if="draft" class="flex flex-col gap-2" @submit.prevent="bookmarks.save()">
@@ -31,7 +31,7 @@ const NOTE_MAX = 4_000;
           type="text"
           class="field text-t1"
           :maxlength="TITLE_MAX"
-          :placeholder="`At ${formatMoment(draft.atNs, 6)}`"
+          :placeholder="`At ${formatTimestamp(draft.atNs)}`"
           autocomplete="off"
         />
       </label>

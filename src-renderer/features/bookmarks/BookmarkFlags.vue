@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { Bookmark } from '@lucide/vue';
 import { computed } from 'vue';
+import { formatTimestamp } from '../../../src-main/api/index.ts';
 import type { Viewport } from '../../drawing/viewport.ts';
-import { formatMoment } from '../../wording/time.ts';
 import { useBookmarksStore } from './bookmarks-store.ts';
 
 /** Draws the bookmarks in a time range as flags above a drawing. Clicking a flag goes to its bookmark. */
@@ -42,8 +42,8 @@ const flags = computed(() => {
     type="button"
     class="absolute z-10 size-3.5 -translate-x-1/2 cursor-pointer text-leader hover:text-t1"
     :style="{ left: `${px}px`, top: `${topPx}px` }"
-    :title="`${formatMoment(bookmark.atNs, 6)}: ${bookmark.title}${bookmark.note ? `\n${bookmark.note}` : ''}`"
-    :aria-label="`Bookmark ${bookmark.title} at ${formatMoment(bookmark.atNs, 6)}`"
+    :title="`${formatTimestamp(bookmark.atNs)}: ${bookmark.title}${bookmark.note ? `\n${bookmark.note}` : ''}`"
+    :aria-label="`Bookmark ${bookmark.title} at ${formatTimestamp(bookmark.atNs)}`"
     data-testid="bookmark-flag"
     @click="bookmarks.goTo(bookmark)"
     @pointerdown.stop

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { Pencil, Trash2 } from '@lucide/vue';
 import { computed } from 'vue';
+import { formatTimestamp } from '../../../src-main/api/index.ts';
 import { keyLabel } from '../../commands/keys.ts';
 import { commandKey, runCommand } from '../../commands/registry.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useCursorStore } from '../../stores/cursor.ts';
-import { formatMoment } from '../../wording/time.ts';
 import { useBookmarksStore } from './bookmarks-store.ts';
 
 /** Lists the bookmarks of the trace with their times and notes, and buttons to edit or remove them. */
@@ -30,7 +30,7 @@ const addKey = computed(() => commandKey('bookmark.add'));
           @click="bookmarks.goTo(bookmark)"
         >
           <span class="mono w-20 shrink-0 text-t2">{{
-            formatMoment(bookmark.atNs, 6).replace(' s', '')
+            formatTimestamp(bookmark.atNs).replace(' s', '')
           }}</span>
           <span class="min-w-0">
             <span class="font-semibold wrap-anywhere">{{ bookmark.title }}</span>

@@ -1,6 +1,7 @@
 import { defineStore } from 'pinia';
 import { ref, shallowRef, watch } from 'vue';
 import type { BookmarkRow, Nanoseconds } from '../../../src-main/api/index.ts';
+import { formatTimestamp } from '../../../src-main/api/index.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
@@ -9,7 +10,6 @@ import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
 import { useTried } from '../../stores/tried.ts';
 import { sentenceOf } from '../../wording/figures.ts';
-import { formatMoment } from '../../wording/time.ts';
 
 /** A new or edited bookmark that has not been saved to the trace yet. */
 export interface Draft {
@@ -64,7 +64,7 @@ export const useBookmarksStore = defineStore('bookmarks', () => {
     const runId = run.runId;
     const given = draft.value;
     if (!runId || !given || busy.value) return;
-    const title = given.title.trim() || `At ${formatMoment(given.atNs, 6)}`;
+    const title = given.title.trim() || `At ${formatTimestamp(given.atNs)}`;
     const note = given.note.trim();
     const done = await change(() =>
       given.id === null
@@ -73,7 +73,7 @@ export const useBookmarksStore = defineStore('bookmarks', () => {
     );
     if (!done) return;
     draft.value = null;
-    announcer.announce(`Saved bookmark “${title}” at ${formatMoment(given.atNs, 6)}.`);
+    announcer.announce(`Saved bookmark “${title}” at ${formatTimestamp(given.atNs)}.`);
   }
 
   function madeAt(atNs: Nanoseconds): { atNs: number; event?: string; fromNs: number; toNs: number } {
@@ -111,7 +111,7 @@ export const useBookmarksStore = defineStore('bookmarks', () => {
       timeline.showExactly(bookmark.fromNs, bookmark.toNs);
     cursor.seek(bookmark.atNs);
     if (bookmark.event !== null) void selectEvent(bookmark.event);
-    announcer.announce(`${formatMoment(bookmark.atNs, 6)}: ${bookmark.title}`);
+    announcer.announce(`${formatTimestamp(bookmark.atNs)}: ${bookmark.title}`);
   }
 
   /**
@@ -134,7 +134,7 @@ export const useBookmarksStore = defineStore('bookmarks', () => {
     if (found) goTo(found);
     else
       announcer.announce(
-        `There is no bookmark ${direction === 'next' ? 'after' : 'before'} ${formatMoment(atNs, 6)}.`,
+        `There is no bookmark ${direction === 'next' ? 'after' : 'before'} ${formatTimestamp(atNs)}.`,
       );
   }
 

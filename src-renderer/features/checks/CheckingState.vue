@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue';
+import { formatDuration } from '../../../src-main/api/index.ts';
 import CommandButton from '../../components/CommandButton.vue';
 import { useRunStore } from '../../stores/run.ts';
-import { count, counted, span } from '../../wording/figures.ts';
+import { count, counted } from '../../wording/figures.ts';
 import { useChecksStore } from './checks-store.ts';
 
 /** Shows the progress of a check, a summary of the last one, or why it failed. */
@@ -16,15 +17,15 @@ const under = computed(() => {
 });
 const said = computed(() => {
   const { check, live } = checks;
-  if (live !== null) return `checking live, ${span(live.behindMs * 1e6)} behind`;
+  if (live !== null) return `checking live, ${formatDuration(live.behindMs * 1e6)} behind`;
   if (check === null) return run.live ? 'This run is in progress. Click Check now to check it.' : '';
   const { events, linearizability, ms, isToldLive } = check;
   if (isToldLive) return 'results of the live check: only time windows of this run were kept';
-  const until = run.live ? `up to ${span(check.untilNs)}: ` : '';
+  const until = run.live ? `up to ${formatDuration(check.untilNs)}: ` : '';
   const { operations, keys, model } = linearizability;
   // The lab's own runs always use `kv`. For an imported history, the chosen model is worth showing.
   const judged = model === null || model === 'kv' ? '' : `, ${model} model`;
-  return `${until}${count(events)} events, ${counted(operations, 'operation')} on ${counted(keys, 'key')}${judged}, in ${span(ms * 1e6)}`;
+  return `${until}${count(events)} events, ${counted(operations, 'operation')} on ${counted(keys, 'key')}${judged}, in ${formatDuration(ms * 1e6)}`;
 });
 const action = computed(() => {
   if (checks.error !== null) return 'Try again';

@@ -2,8 +2,8 @@
 import { useElementSize } from '@vueuse/core';
 import { computed, useTemplateRef } from 'vue';
 import type { ExplainedOperation, Explanation } from '../../../src-main/api/index.ts';
+import { formatEventTimestamp } from '../../../src-main/api/index.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
-import { formatMoment } from '../../wording/time.ts';
 import type { Bar } from './contradiction-layout.ts';
 import { BAR_PX, layoutContradiction } from './contradiction-layout.ts';
 
@@ -39,8 +39,8 @@ function describe({ operation, role }: Bar): string {
     failing: 'fits no valid order',
     origin: 'wrote the outdated value that was read',
   }[role];
-  const returned = completed === null ? 'never returned' : `returned at ${formatMoment(completed, 6)}`;
-  return `${process}: ${text}, called at ${formatMoment(invoked, 6)}, ${returned}; ${says}. Follow it in the Timeline`;
+  const returned = completed === null ? 'never returned' : `returned at ${formatEventTimestamp(completed)}`;
+  return `${process}: ${text}, called at ${formatEventTimestamp(invoked)}, ${returned}; ${says}. Follow it in the Timeline`;
 }
 
 function follow({ operation }: Bar): void {

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import type { ExplainedOperation, Explanation } from '../../../src-main/api/index.ts';
-import { formatMoment } from '../../wording/time.ts';
+import { formatEventTimestamp } from '../../../src-main/api/index.ts';
 
 /** The diagram as a table: each operation, its position in the last valid order, and the resulting value. */
 const props = defineProps<{ explanation: Explanation }>();
@@ -20,7 +20,7 @@ const rows = computed(() => {
   });
 });
 const moment = (at: number | null): string =>
-  at === null ? 'never' : at < 0 ? 'before the start' : formatMoment(at, 6);
+  at === null ? 'never' : at < 0 ? 'before the start' : formatEventTimestamp(at);
 </script>
 
 <template>

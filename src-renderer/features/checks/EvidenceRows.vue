@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import type { EventId, Evidence } from '../../../src-main/api/index.ts';
+import { formatEventTimestamp } from '../../../src-main/api/index.ts';
 import { useAsked } from '../../stores/asked.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { formatMoment } from '../../wording/time.ts';
 
 /**
  * Lists the events that prove a finding, in time order. Clicking one moves the cursor to it and selects it.
@@ -41,7 +41,7 @@ function go({ id, atNs }: Evidence): void {
         :aria-current="selection.item?.id === row.id || undefined"
         @click="go(row)"
       >
-        <span class="mono w-20 shrink-0 text-t2">{{ formatMoment(row.atNs, 6).replace(' s', '') }}</span>
+        <span class="mono w-20 shrink-0 text-t2">{{ formatEventTimestamp(row.atNs).replace(' s', '') }}</span>
         <span class="min-w-0 wrap-anywhere">{{ row.text }}</span>
       </button>
     </li>

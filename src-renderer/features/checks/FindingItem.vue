@@ -1,8 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { LINEARIZABILITY } from '../../../src-main/api/index.ts';
+import { formatTimestamp, LINEARIZABILITY } from '../../../src-main/api/index.ts';
 import type { Explanation } from '../../../src-main/api/index.ts';
-import { formatMoment } from '../../wording/time.ts';
 import { ruleName } from '../../wording/verdicts.ts';
 import { useChecksStore } from './checks-store.ts';
 import ContradictionFound from './ContradictionFound.vue';
@@ -35,7 +34,7 @@ const isExplained = computed(
     tabindex="-1"
   >
     <div class="mb-1 flex flex-wrap items-baseline gap-x-3 gap-y-1">
-      <span class="mono text-t2">{{ formatMoment(finding.atNs, 6) }}</span>
+      <span class="mono text-t2">{{ formatTimestamp(finding.atNs) }}</span>
       <h3 class="text-title font-semibold">{{ ruleName(finding.rule) }}</h3>
       <button type="button" class="button ml-auto !min-h-6" @click="showOnTimeline(finding)">
         Show on the Timeline

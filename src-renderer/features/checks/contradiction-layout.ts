@@ -5,8 +5,8 @@
  * visible. The window and the report share this layout.
  */
 import type { ExplainedOperation, Explanation } from '../../../src-main/api/index.ts';
+import { formatTimestamp } from '../../../src-main/api/index.ts';
 import { stackSpans } from '../../drawing/spans.ts';
-import { formatMoment } from '../../wording/time.ts';
 
 /**
  * `step` is part of the last valid order, `failing` fits no order, and `origin` wrote the outdated value that
@@ -190,11 +190,11 @@ function ticksOf(
   xOf: (at: number) => number,
 ): ContradictionLayout['ticks'] {
   const room = (text: string): number => text.length * DIGIT_PX + PAD_PX;
-  const end = formatMoment(failsAt, DECIMALS);
+  const end = formatTimestamp(failsAt, DECIMALS);
   let free = 0;
   return momentsOf(operations, failsAt).map((at) => {
     const x = xOf(at);
-    const text = at < 0 ? 'start' : formatMoment(at, DECIMALS);
+    const text = at < 0 ? 'start' : formatTimestamp(at, DECIMALS);
     const fits = x - room(text) / 2 >= free && x + room(text) / 2 <= xOf(failsAt) - room(end) / 2;
     if (at !== failsAt && !fits) return { x, text: null };
     free = x + room(text) / 2;

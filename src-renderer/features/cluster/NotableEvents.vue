@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed, shallowRef, watch } from 'vue';
 import type { EventDetail, EventKind, Role } from '../../../src-main/api/index.ts';
+import { formatTimestamp } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useDisplayedStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { formatMoment } from '../../wording/time.ts';
 
 /**
  * Lists the most recent notable events before the cursor, newest first, without messages. Clicking one goes
@@ -161,10 +161,10 @@ function go(detail: EventDetail): void {
           type="button"
           class="grid min-h-7 w-full cursor-pointer grid-cols-[4.5rem_auto_1fr] items-baseline gap-2 rounded py-1 text-left hover:bg-s2"
           :class="selection.item?.id === detail.id && 'bg-s3'"
-          :title="`Go to ${formatMoment(detail.event.atNs, 6)}`"
+          :title="`Go to ${formatTimestamp(detail.event.atNs)}`"
           @click="go(detail)"
         >
-          <span class="mono text-t2">{{ (detail.event.atNs / 1e9).toFixed(4) }}</span>
+          <span class="mono text-t2">{{ formatTimestamp(detail.event.atNs).replace(' s', '') }}</span>
           <span class="size-1.5 self-center rounded-full" :class="tone(detail)" aria-hidden="true"></span>
           <span class="min-w-0 wrap-anywhere">{{ detail.text }}</span>
         </button>

@@ -2,12 +2,12 @@
 import { Table2 } from '@lucide/vue';
 import { useDocumentVisibility, useElementSize } from '@vueuse/core';
 import { computed, onMounted, ref, useTemplateRef, watch } from 'vue';
+import { formatMilliseconds, formatTimestamp } from '../../../src-main/api/index.ts';
 import { operationSeries } from '../../components/charts/operation-series.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
 import { useHistoryStore } from '../../stores/history.ts';
 import { faultTitle } from '../../wording/faults.ts';
-import { count, milliseconds } from '../../wording/figures.ts';
-import { formatMoment } from '../../wording/time.ts';
+import { count } from '../../wording/figures.ts';
 import { useOperationWindow } from './operation-window.ts';
 import { drawStrip } from './topology/strip.ts';
 import type { FaultBand } from './topology/strip.ts';
@@ -36,7 +36,9 @@ const rate = computed(() => {
   const full = intervals.findLast(({ fromNs }) => fromNs + intervalNs <= shown.value.atNs);
   return count(Math.round(full?.perSecond ?? 0));
 });
-const p99 = computed(() => (last.value && last.value.p99Ms !== null ? milliseconds(last.value.p99Ms) : '—'));
+const p99 = computed(() =>
+  last.value && last.value.p99Ms !== null ? formatMilliseconds(last.value.p99Ms) : '—',
+);
 const bands = computed<FaultBand[]>(() =>
   history.faults.map((fault) => ({
     label: faultTitle(fault),
@@ -109,12 +111,12 @@ onMounted(draw);
         </thead>
         <tbody>
           <tr v-for="bucket in rows" :key="bucket.fromNs" class="mono">
-            <td>{{ formatMoment(bucket.fromNs, 2) }}</td>
+            <td>{{ formatTimestamp(bucket.fromNs) }}</td>
             <td class="text-right">{{ count(bucket.acknowledged) }}</td>
             <td class="text-right">{{ count(bucket.failed) }}</td>
             <td class="text-right">{{ count(bucket.unknown) }}</td>
-            <td class="text-right">{{ bucket.p50Ms === null ? '—' : milliseconds(bucket.p50Ms) }}</td>
-            <td class="text-right">{{ bucket.p99Ms === null ? '—' : milliseconds(bucket.p99Ms) }}</td>
+            <td class="text-right">{{ bucket.p50Ms === null ? '—' : formatMilliseconds(bucket.p50Ms) }}</td>
+            <td class="text-right">{{ bucket.p99Ms === null ? '—' : formatMilliseconds(bucket.p99Ms) }}</td>
           </tr>
           <tr v-if="rows.length === 0">
             <td colspan="6" class="text-t2">No client operations in these 30 s.</td>

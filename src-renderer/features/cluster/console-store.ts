@@ -1,10 +1,11 @@
 import { defineStore } from 'pinia';
 import { ref, watch } from 'vue';
 import type { CommandResult, ReadHow } from '../../../src-main/api/index.ts';
+import { formatMilliseconds } from '../../../src-main/api/index.ts';
 import { useControlStore } from '../../stores/control.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { count, milliseconds, sentenceOf } from '../../wording/figures.ts';
+import { count, sentenceOf } from '../../wording/figures.ts';
 import { parseLine, USAGE } from './console-line.ts';
 import type { ConsoleCommand } from './console-line.ts';
 
@@ -97,7 +98,7 @@ export const useConsoleStore = defineStore('console', () => {
     if (!operation) return say('note', '', result.text);
     const parts: string[] = [];
     if (operation.index !== null) parts.push(`index ${count(operation.index)}`);
-    parts.push(milliseconds(operation.tookMs));
+    parts.push(formatMilliseconds(operation.tookMs));
     if (operation.node) parts.push(operation.node);
     if (command.kind === 'get') {
       const how = readWords(command.stale === true ? 'stale' : command.read);

@@ -11,11 +11,11 @@ import {
   ListboxRoot,
 } from 'reka-ui';
 import { computed, ref, watch } from 'vue';
-import { protocolName } from '../../../src-main/api/index.ts';
+import { formatDuration, protocolName } from '../../../src-main/api/index.ts';
 import { rankMatches } from '../../commands/match.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useRunsStore } from '../../stores/runs.ts';
-import { counted, span, wallClock } from '../../wording/figures.ts';
+import { counted, wallClock } from '../../wording/figures.ts';
 import { useCompareStore } from './compare-store.ts';
 
 /** The dialog for choosing a run to compare with the open run. */
@@ -69,7 +69,7 @@ function choose(id: unknown): void {
               <span class="min-w-0 truncate font-semibold">{{ row.title }}</span>
               <span class="mono shrink-0 text-t2"
                 >{{ protocolName(row.protocol) }} · {{ wallClock(row.startedAt) }} ·
-                {{ span(row.durationNs) }} · {{ counted(row.nodes, 'node') }} ·
+                {{ formatDuration(row.durationNs) }} · {{ counted(row.nodes, 'node') }} ·
                 {{ counted(row.elections, 'election') }}</span
               >
             </ListboxItem>

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import type { Divergence, Parting, RunCosts } from '../../../src-main/api/index.ts';
+import { formatTimestamp } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
-import { formatMoment } from '../../wording/time.ts';
 import type { RunInFigures } from './figures-table.ts';
 import { differenceText, figuresTable, ratioText, rowName, sideText } from './figures-table.ts';
 
@@ -21,7 +21,7 @@ const groups = computed(() =>
 );
 const moment = (parting: Parting, side: 'a' | 'b'): string => {
   const step = parting[side];
-  return step ? formatMoment(step.atNs, 4) : 'ends';
+  return step ? formatTimestamp(step.atNs) : 'ends';
 };
 </script>
 

@@ -1,8 +1,7 @@
 /** Finds the points in time at which two runs can be aligned. */
-import { wordsOf } from '../../../src-main/api/index.ts';
+import { formatTimestamp, wordsOf } from '../../../src-main/api/index.ts';
 import type { BookmarkRow, ElectionRow, FaultRow } from '../../../src-main/api/index.ts';
 import { faultTitle } from '../../wording/faults.ts';
-import { formatMoment } from '../../wording/time.ts';
 
 export interface AlignmentChoice {
   /** One of `start`, `leader`, `fault:f1`, `election:2`, `bookmark:<id>` or `at:<ns>`. */
@@ -96,5 +95,5 @@ export function alignedAt(choices: readonly AlignmentChoice[], key: string): num
 
 /** Formats an alignment point, such as `kill n3, the leader – 5.2506 s`. */
 export function choiceText({ what, atNs, key }: AlignmentChoice): string {
-  return key === 'start' ? what : `${what} – ${formatMoment(atNs, 4)}`;
+  return key === 'start' ? what : `${what} – ${formatTimestamp(atNs)}`;
 }

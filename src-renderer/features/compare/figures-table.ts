@@ -1,5 +1,11 @@
 /** Builds the table that compares the metrics of two runs. */
-import { certaintyOf, COST_MEASURES, leaderlessMs, wordsOf } from '../../../src-main/api/index.ts';
+import {
+  certaintyOf,
+  COST_MEASURES,
+  formatMillisecondsValue,
+  leaderlessMs,
+  wordsOf,
+} from '../../../src-main/api/index.ts';
 import type {
   BallotCount,
   Certainty,
@@ -286,13 +292,7 @@ export function figureText(value: number | null, unit: FiguresRow['unit']): stri
   if (value === null) return '–';
   if (unit === 'count') return count(value);
   if (unit === 'mean') return count(value < 100 ? Number(value.toFixed(2)) : Math.round(value));
-  return unit === 's'
-    ? value.toFixed(3)
-    : value < 1
-      ? value.toFixed(2)
-      : value < 100
-        ? value.toFixed(1)
-        : count(Math.round(value));
+  return unit === 's' ? value.toFixed(3) : formatMillisecondsValue(value);
 }
 
 /** Formats the value of one run as `12.3`, `≥ 12.3` or `unknown`. */

@@ -1,11 +1,11 @@
 import { defineStore } from 'pinia';
 import { computed, watch } from 'vue';
+import { formatTimestamp } from '../../../src-main/api/index.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useAsked } from '../../stores/asked.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { formatMoment } from '../../wording/time.ts';
 import { toldMoments, type ToldMoment } from './moment-words.ts';
 
 /**
@@ -40,7 +40,7 @@ export const useEndingStore = defineStore('ending', () => {
     cursor.seek(atNs);
     if (item === undefined) selection.clear();
     else selection.select(item.kind, item.id);
-    announcer.announce(`${formatMoment(atNs, 6)}: ${text}`);
+    announcer.announce(`${formatTimestamp(atNs)}: ${text}`);
   }
 
   return { isOver, verdict, moments, show };

@@ -7,8 +7,8 @@ import type {
   ProtocolWords,
   ScenarioVerdict,
 } from '../../../src-main/api/index.ts';
+import { formatDuration } from '../../../src-main/api/index.ts';
 import type { SelectedItem } from '../../stores/selection.ts';
-import { elapsed } from '../../wording/figures.ts';
 import { ruleName } from '../../wording/verdicts.ts';
 
 export interface ToldMoment {
@@ -71,7 +71,7 @@ export function toldMoments(
   if (unanswered && lastedNs >= UNANSWERED_NS_MIN) {
     told.push({
       atNs: unanswered.fromNs,
-      text: `client downtime ${elapsed(lastedNs)}`,
+      text: `client downtime ${formatDuration(lastedNs)}`,
       more: 'The longest period in which clients were waiting and none got a response',
       ...item('operation', unanswered.operation),
     });

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { Check, Circle, X } from '@lucide/vue';
 import type { GradedObjective } from '../../../src-main/api/index.ts';
+import { formatDuration } from '../../../src-main/api/index.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { span } from '../../wording/figures.ts';
 
 /**
  * Lists an exercise's objectives in order. A completed objective links to its event, and the current one
@@ -54,7 +54,7 @@ function show({ event, atNs }: GradedObjective): void {
           title="Go to this event"
           @click="show(objective)"
         >
-          {{ span(objective.atNs) }}
+          {{ formatDuration(objective.atNs) }}
         </button>
         <span
           v-if="isNext(objective) || (tellsAll && objective.verdict === 'met')"

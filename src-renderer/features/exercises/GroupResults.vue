@@ -1,9 +1,8 @@
 <script setup lang="ts">
 import { Check } from '@lucide/vue';
 import { computed, nextTick, useTemplateRef, watch } from 'vue';
-import { distinctStudents, resultRows } from '../../../src-main/api/index.ts';
+import { distinctStudents, formatDuration, resultRows } from '../../../src-main/api/index.ts';
 import type { ResultRow } from '../../../src-main/api/index.ts';
-import { span } from '../../wording/figures.ts';
 import { useCourseStore } from './course-store.ts';
 
 /** The results of a group: one row per student, one column per exercise. */
@@ -34,12 +33,12 @@ function metWords({ objectives }: ResultRow): string {
 
 function about({ tookMs, asked, right, hints, shown, resets, stuckMs }: ResultRow): string {
   return [
-    ...(tookMs === null ? [] : [`solved in ${span(tookMs * 1e6)}`]),
+    ...(tookMs === null ? [] : [`solved in ${formatDuration(tookMs * 1e6)}`]),
     ...(asked === 0 ? [] : [right === asked ? 'guessed right' : 'guessed wrong']),
     ...(hints === 0 ? [] : [`hints: ${hints}`]),
     ...(resets === 0 ? [] : [`restarts: ${resets}`]),
     ...(shown === 0 ? [] : ['watched the solution']),
-    ...(stuckMs === 0 ? [] : [`stuck for ${span(stuckMs * 1e6)}`]),
+    ...(stuckMs === 0 ? [] : [`stuck for ${formatDuration(stuckMs * 1e6)}`]),
   ].join(', ');
 }
 </script>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { formatMoment } from '../../wording/time.ts';
+import { formatTimestamp } from '../../../src-main/api/index.ts';
 import { useExercisesStore } from './exercises-store.ts';
 
 /**
@@ -25,7 +25,7 @@ const answered = computed(() =>
   >
     <li v-for="{ name, label, answer } in answered" :key="name">
       “{{ label }}” → {{ answer?.text }}
-      <span v-if="answer" class="text-t2">at {{ formatMoment(answer.atNs, 1) }}</span>
+      <span v-if="answer" class="text-t2">at {{ formatTimestamp(answer.atNs) }}</span>
     </li>
   </ul>
 </template>

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import type { ClaimFigure } from '../../../src-main/api/index.ts';
+import { formatMillisecondsValue } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { claimDemand, claimValue } from '../../wording/claims.ts';
 import { counted } from '../../wording/figures.ts';
-import { formatMs } from '../../wording/time.ts';
 
 /** Lists a claim's metrics. Values of the same metric are grouped, with bars on a common scale. */
 const props = defineProps<{ figures: readonly ClaimFigure[] }>();
@@ -43,7 +43,7 @@ const noise = computed(() => {
   if (all.length === 0) return null;
   const late = Math.max(...all.map(({ timerLateMsP50 }) => timerLateMsP50 ?? 0));
   const stolen = Math.max(...all.map((one) => one.stolen ?? 0));
-  return `Worst-case noise: timers ${formatMs(late)} ms late, ${(stolen * 100).toFixed(1)} % of CPU time stolen.`;
+  return `Worst-case noise: timers ${formatMillisecondsValue(late)} ms late, ${(stolen * 100).toFixed(1)} % of CPU time stolen.`;
 });
 
 function isRange({ from, to }: ClaimFigure): boolean {

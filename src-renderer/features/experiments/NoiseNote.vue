@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue';
+import { formatMillisecondsValue } from '../../../src-main/api/index.ts';
 import FactList from '../../components/FactList.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
-import { formatMs } from '../../wording/time.ts';
 import { useOutcomeStore } from './outcome-store.ts';
 
 /** Shows the machine noise during the focused point's trials. */
@@ -11,7 +11,8 @@ const noise = computed(() => store.focus?.noise ?? null);
 const facts = computed(() => {
   const found = noise.value;
   if (found === null) return [];
-  const ms = (value: number | null): string => (value === null ? '–' : `${formatMs(value)} ms`);
+  const ms = (value: number | null): string =>
+    value === null ? '–' : `${formatMillisecondsValue(value)} ms`;
   const share = (value: number | null): string => (value === null ? '–' : `${(value * 100).toFixed(1)} %`);
   return [
     { name: 'timer lateness', value: `${ms(found.timerLateMsP50)}, p99 ${ms(found.timerLateMsP99)}` },

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, useTemplateRef } from 'vue';
-import { SPLITS_EXPECTED } from '../../../src-main/api/index.ts';
+import { formatMillisecondsValue, SPLITS_EXPECTED } from '../../../src-main/api/index.ts';
 import BoxChart from '../../components/charts/BoxChart.vue';
 import { boxOf } from '../../components/charts/boxes.ts';
 import type { LegendEntry } from '../../components/charts/chart-picture.ts';
@@ -12,7 +12,6 @@ import FigureStrip from '../../components/FigureStrip.vue';
 import { useAppearanceStore } from '../../stores/appearance.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { count } from '../../wording/figures.ts';
-import { formatMs } from '../../wording/time.ts';
 import FailureNote from './FailureNote.vue';
 import { useOutcomeStore } from './outcome-store.ts';
 import { usePointColours } from './point-colours.ts';
@@ -81,7 +80,7 @@ const figures = computed(() => {
       ? { name: 'noise', value: 'none', unit: 'virtual time' }
       : {
           name: point.noise?.warning ? 'high noise' : 'noise',
-          value: formatMs(late),
+          value: formatMillisecondsValue(late),
           unit: 'ms timer lateness',
           warning: point.noise?.warning ?? null,
         },

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed, useTemplateRef } from 'vue';
+import { formatMillisecondsValue } from '../../../src-main/api/index.ts';
 import type { ChartTable } from '../../components/charts/chart-table.ts';
 import ChartFrame from '../../components/charts/ChartFrame.vue';
 import PhasesChart from '../../components/charts/PhasesChart.vue';
 import TrialsChart from '../../components/charts/TrialsChart.vue';
 import { useAppearanceStore } from '../../stores/appearance.ts';
 import { count } from '../../wording/figures.ts';
-import { formatMs } from '../../wording/time.ts';
 import { useOutcomeStore } from './outcome-store.ts';
 import { usePointColours } from './point-colours.ts';
 import { pointName, pointTitle, readAmount, wordsOf } from './points.ts';
@@ -41,7 +41,7 @@ const bars = computed(() =>
     return {
       name: String(trial),
       title: `trial ${trial}`,
-      sum: `${`${formatMs(value ?? 0)} ${store.unit}`.trim()}${votes > 0 ? `, ${votes} split` : ''}`,
+      sum: `${`${formatMillisecondsValue(value ?? 0)} ${store.unit}`.trim()}${votes > 0 ? `, ${votes} split` : ''}`,
       detectionMs: parts['detection'] ?? 0,
       campaignMs: parts['campaign'] ?? 0,
       firstCommitMs: parts['firstCommit'] ?? null,

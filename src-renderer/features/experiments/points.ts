@@ -1,9 +1,9 @@
 /** Helpers for displaying and selecting an experiment's grid points and trials. */
 import type { PointOutcome, PointTrials } from '../../../src-main/api/index.ts';
+import { formatMillisecondsValue } from '../../../src-main/api/index.ts';
 import { isWithin } from '../../components/charts/brush.ts';
 import type { Brush } from '../../components/charts/brush.ts';
 import { count } from '../../wording/figures.ts';
-import { formatMs } from '../../wording/time.ts';
 
 /** Returns a point's parameter values as a name, such as `150-300`. */
 export function pointName({ labels }: Pick<PointOutcome, 'labels'>): string {
@@ -27,7 +27,7 @@ export function wordsOf(id: string): string {
 
 /** Formats integers exactly and other numbers to three digits. */
 export function readAmount(value: number): string {
-  return Number.isInteger(value) ? count(value) : formatMs(value);
+  return Number.isInteger(value) ? count(value) : formatMillisecondsValue(value);
 }
 
 /** Formats a p-value: `0.032`, `< 0.001`. */

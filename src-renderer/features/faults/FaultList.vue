@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { X } from '@lucide/vue';
 import type { ActiveFault } from '../../../src-main/api/index.ts';
+import { formatDuration } from '../../../src-main/api/index.ts';
 import { useControlStore } from '../../stores/control.ts';
 import { useDisplayedStore } from '../../stores/displayed.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { faultTitle, untilOf } from '../../wording/faults.ts';
-import { span } from '../../wording/figures.ts';
 import { useFaultsStore } from './faults-store.ts';
 
 /** Lists active faults, each with its remaining time and a button that ends it. */
@@ -17,7 +17,7 @@ const selection = useSelectionStore();
 
 function left(fault: ActiveFault): string {
   const untilNs = untilOf(fault);
-  return untilNs === null ? '' : `${span(Math.max(0, untilNs - displayed.atNs))} left`;
+  return untilNs === null ? '' : `${formatDuration(Math.max(0, untilNs - displayed.atNs))} left`;
 }
 </script>
 

@@ -1,13 +1,14 @@
 <script setup lang="ts">
 import { useElementHover, useTimeoutFn } from '@vueuse/core';
 import { computed, shallowRef, useTemplateRef, watch } from 'vue';
+import { formatDuration } from '../../../src-main/api/index.ts';
 import CommandButton from '../../components/CommandButton.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useControlStore } from '../../stores/control.ts';
 import { useDisplayedStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { count, counted, span } from '../../wording/figures.ts';
+import { count, counted } from '../../wording/figures.ts';
 import { wouldDo } from '../../wording/held-message.ts';
 import { GONE_MS, inPlace, type HeldLink, type HeldRow } from './held-rows.ts';
 import type { ReleaseHow } from './held-store.ts';
@@ -65,7 +66,7 @@ function release({ messages }: HeldRow, how: ReleaseHow): void {
 function waited(rows: readonly HeldRow[]): string {
   const row = rows.find(({ goneMs }) => goneMs === undefined);
   const ns = displayed.atNs - (row?.messages[0]?.sinceNs ?? Infinity);
-  return ns < 1e8 ? '' : `for ${span(ns)}`;
+  return ns < 1e8 ? '' : `for ${formatDuration(ns)}`;
 }
 /**
  * Describes what delivering the message would do to its receiver now. Shows only the type until the details

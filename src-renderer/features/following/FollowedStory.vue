@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed, nextTick, useTemplateRef, watch } from 'vue';
+import { formatDuration, formatEventTimestamp } from '../../../src-main/api/index.ts';
 import { keyLabel } from '../../commands/keys.ts';
 import { commandKey, runCommand } from '../../commands/registry.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useRunStore } from '../../stores/run.ts';
 import { capital, count } from '../../wording/figures.ts';
-import { formatDuration, formatMoment } from '../../wording/time.ts';
 import EntryFates from './EntryFates.vue';
 import type { MomentTone } from './followed-story.ts';
 import { missingLines } from './missing-lines.ts';
@@ -114,7 +114,7 @@ watch(
             :title="row.moment.text"
             @click="following.goTo(row.moment)"
           >
-            <span class="mono text-t2">{{ formatMoment(row.moment.atNs, 6).replace(' s', '') }}</span>
+            <span class="mono text-t2">{{ formatEventTimestamp(row.moment.atNs).replace(' s', '') }}</span>
             <!-- The faintest text colour is unreadable on the background of the current row. -->
             <span
               class="mono text-right whitespace-nowrap"

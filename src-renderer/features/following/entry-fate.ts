@@ -13,8 +13,8 @@ import type {
   StoryStage,
   Term,
 } from '../../../src-main/api/index.ts';
+import { formatDuration, formatTimestamp } from '../../../src-main/api/index.ts';
 import { capital, count, counted } from '../../wording/figures.ts';
-import { formatDuration, formatMoment } from '../../wording/time.ts';
 import type { MomentTone } from './followed-story.ts';
 
 /** Whether a node has an entry. `never` means that the entry never reached it. */
@@ -83,7 +83,7 @@ function committedSentence(
   const first = moments.find(({ stage }) => stage === 'created');
   const since =
     first === undefined ? '' : `, ${formatDuration(atNs - first.atNs)} after ${first.where} ${created} it`;
-  return `${capital(committed)} at ${formatMoment(atNs, 3)}${since}.`;
+  return `${capital(committed)} at ${formatTimestamp(atNs)}${since}.`;
 }
 
 /** Lists the nodes that ever had the entry, and those that it never reached. */

@@ -1,6 +1,7 @@
 import { defineStore } from 'pinia';
 import { computed, onScopeDispose, ref, shallowRef, watch } from 'vue';
 import type { EventDetail, EventId, ProtocolWords } from '../../../src-main/api/index.ts';
+import { formatTimestamp } from '../../../src-main/api/index.ts';
 import { contains, spanOf } from '../../drawing/viewport.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
@@ -8,7 +9,6 @@ import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
 import { capital, sentenceOf } from '../../wording/figures.ts';
-import { formatMoment } from '../../wording/time.ts';
 import type { FollowTarget } from './follow-target.ts';
 import { formatTarget } from './follow-target.ts';
 import type { Followed, FollowedMoment } from './followed-story.ts';
@@ -155,7 +155,7 @@ export const useFollowingStore = defineStore('following', () => {
       moment.message === moment.event || (followed.value?.kind === 'message' && moment.message);
     if (isMessage && moment.message) selection.select('message', moment.message);
     else selection.select('event', moment.event);
-    announcer.announce(`${formatMoment(moment.atNs, 6)}: ${moment.text}`);
+    announcer.announce(`${formatTimestamp(moment.atNs)}: ${moment.text}`);
   }
 
   /** Moves from the selected event or message to its cause or its first effect. */
@@ -173,7 +173,7 @@ export const useFollowingStore = defineStore('following', () => {
       cursor.seek(detail.event.atNs);
       if (detail.event.kind === 'send') selection.select('message', detail.id);
       else selection.select('event', detail.id);
-      announcer.announce(`${formatMoment(detail.event.atNs, 6)}: ${detail.text}`);
+      announcer.announce(`${formatTimestamp(detail.event.atNs)}: ${detail.text}`);
     } catch (cause) {
       announcer.announce(sentenceOf(cause));
     }

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue';
+import { formatTimestamp } from '../../../src-main/api/index.ts';
 import ModalDialog from '../../components/ModalDialog.vue';
 import { useRunStore } from '../../stores/run.ts';
-import { formatMoment } from '../../wording/time.ts';
 import { useForkStore } from './fork-store.ts';
 import ForkChoices from './ForkChoices.vue';
 
@@ -10,7 +10,7 @@ import ForkChoices from './ForkChoices.vue';
 const fork = useForkStore();
 const run = useRunStore();
 const draft = computed(() => fork.draft);
-const moment = computed(() => (draft.value ? formatMoment(draft.value.atNs, 3) : ''));
+const moment = computed(() => (draft.value ? formatTimestamp(draft.value.atNs) : ''));
 
 const restored = computed(() => {
   const it = draft.value;

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import type { ForkedFrom } from '../../../src-main/api/index.ts';
+import { formatTimestamp } from '../../../src-main/api/index.ts';
 import { useRunsStore } from '../../stores/runs.ts';
-import { formatMoment } from '../../wording/time.ts';
 import { usePlaceStore } from '../places/place-store.ts';
 
 /** Shows which run this one was forked from, with a link to the fork point. */
@@ -11,7 +11,7 @@ const runs = useRunsStore();
 const place = usePlaceStore();
 const known = computed(() => runs.byId.get(props.from.runId));
 const words = computed(
-  () => `forked from “${known.value?.title ?? props.from.title}” at ${formatMoment(props.from.atNs, 3)}`,
+  () => `forked from “${known.value?.title ?? props.from.title}” at ${formatTimestamp(props.from.atNs)}`,
 );
 
 function go(): void {

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import type { AnswerStage, BallotPhase, SlotSpan } from '../../../src-main/api/index.ts';
+import { formatTimestamp } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { makePalette } from '../../drawing/palette.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
@@ -8,7 +9,6 @@ import { useAskedAtCursor } from '../../stores/asked-at-cursor.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { count } from '../../wording/figures.ts';
-import { formatMoment } from '../../wording/time.ts';
 import { useFollowingStore } from '../following/following-store.ts';
 import { phaseInWords } from './ballot-words.ts';
 
@@ -93,7 +93,7 @@ function follow(index: number): void {
 </script>
 
 <template>
-  <InspectorSection :title="`Ballot ${run.words.number(ballot)}`" :at="formatMoment(cursor.atNs, 5)">
+  <InspectorSection :title="`Ballot ${run.words.number(ballot)}`" :at="formatTimestamp(cursor.atNs)">
     <p v-if="error" class="text-fault">{{ error }}</p>
     <div v-for="phase in phases" :key="phase.title" class="mb-2.5" data-testid="ballot-phase">
       <p class="mb-1 flex items-baseline gap-2">

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
+import { formatDuration, formatMilliseconds, formatTimestamp } from '../../../src-main/api/index.ts';
 import FactList from '../../components/FactList.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useAsked } from '../../stores/asked.ts';
@@ -7,8 +8,7 @@ import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
 import { ballotOutcome } from '../../wording/ballots.ts';
-import { capital, milliseconds } from '../../wording/figures.ts';
-import { formatDuration, formatMoment } from '../../wording/time.ts';
+import { capital } from '../../wording/figures.ts';
 import BallotFill from './BallotFill.vue';
 import CauseAndEffects from './CauseAndEffects.vue';
 import PaperSections from './PaperSections.vue';
@@ -37,13 +37,13 @@ const facts = computed(() => {
   const { slot, begunNs, endedNs, pauseMs, end } = row.value;
   return [
     { name: 'slot', value: String(slot) },
-    { name: 'started', value: formatMoment(begunNs, 6) },
+    { name: 'started', value: formatTimestamp(begunNs) },
     { name: 'duration', value: endedNs === null ? 'in progress' : formatDuration(endedNs - begunNs) },
     ...(end === 'outbid'
       ? [
           {
             name: 'then',
-            value: pauseMs > 0 ? `backs off for ${milliseconds(pauseMs)}` : 'retries immediately',
+            value: pauseMs > 0 ? `backs off for ${formatMilliseconds(pauseMs)}` : 'retries immediately',
           },
         ]
       : []),

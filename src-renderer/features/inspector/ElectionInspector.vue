@@ -2,6 +2,8 @@
 import { computed } from 'vue';
 import {
   certaintyOf,
+  formatDuration,
+  formatTimestamp,
   hasBallots,
   leaderlessMs,
   measureText,
@@ -25,8 +27,6 @@ import {
   firstCommitText,
   votersText,
 } from '../../wording/election-times.ts';
-import { elapsed } from '../../wording/figures.ts';
-import { formatMoment } from '../../wording/time.ts';
 import BallotFill from './BallotFill.vue';
 import CauseAndEffects from './CauseAndEffects.vue';
 import PaperSections from './PaperSections.vue';
@@ -94,11 +94,11 @@ const facts = computed(() => {
     { name: words.candidates, value: row.candidates.join(', ') },
     { name: `${words.votes} from`, value: votersText(row, coverage) },
     { name: words.splitVotes, value: measureText('splitVotes', coverage, row.splitVotes) },
-    { name: 'elected', value: formatMoment(row.electedNs, 6) },
+    { name: 'elected', value: formatTimestamp(row.electedNs) },
     {
       name: 'client downtime',
       value: qualified(
-        row.downtimeMs === null ? 'not measurable' : elapsed(row.downtimeMs * 1e6),
+        row.downtimeMs === null ? 'not measurable' : formatDuration(row.downtimeMs * 1e6),
         certaintyOf('downtime', coverage),
       ),
     },
@@ -205,7 +205,7 @@ function lossOf(row: ElectionRow): string {
     return run.coverage.roles === 'full' ? 'There was no leader yet.' : 'No earlier leader is recorded.';
   if (!hasFaults.value) return lossInLogs(row);
   if (lostNs !== null && firstCandidacyNs >= lostNs)
-    return `${previousLeader} ${deedTo(previousLeader) ?? `could no longer ${toCommit}`} at ${formatMoment(lostNs, 4)}; the first node ${stood} ${electionParts(row).detection} ms later (detection). ${forcedTimeout.value ?? NOTICING}`;
+    return `${previousLeader} ${deedTo(previousLeader) ?? `could no longer ${toCommit}`} at ${formatTimestamp(lostNs)}; the first node ${stood} ${electionParts(row).detection} ms later (detection). ${forcedTimeout.value ?? NOTICING}`;
   return `${previousLeader} could still ${toCommit} until ${row.candidates.join(' and ')} ${stood}, which cost it its quorum. ${forcedTimeout.value ?? ''}`.trimEnd();
 }
 

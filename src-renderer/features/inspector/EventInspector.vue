@@ -1,13 +1,12 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { hasBallots } from '../../../src-main/api/index.ts';
+import { formatEventTimestamp, hasBallots } from '../../../src-main/api/index.ts';
 import FactList from '../../components/FactList.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useAsked } from '../../stores/asked.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { eventFacts, messageOf, technicalEventFacts } from '../../wording/events.ts';
-import { formatMoment } from '../../wording/time.ts';
 import { ballotOfEvent } from './ballot-of.ts';
 import BallotFill from './BallotFill.vue';
 import CauseAndEffects from './CauseAndEffects.vue';
@@ -36,7 +35,7 @@ const facts = computed(() => {
   if (!detail.value) return [];
   const { event } = detail.value;
   return [
-    { name: 'when', value: formatMoment(event.atNs, 6) },
+    { name: 'when', value: formatEventTimestamp(event.atNs) },
     {
       name: 'where',
       value: event.incarnation > 1 ? `${event.source}, incarnation ${event.incarnation}` : event.source,

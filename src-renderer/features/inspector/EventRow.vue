@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import type { EventDetail } from '../../../src-main/api/index.ts';
+import { formatEventTimestamp } from '../../../src-main/api/index.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
-import { formatMoment } from '../../wording/time.ts';
 import { eventColour } from './event-colour.ts';
 
 /**
@@ -25,7 +25,7 @@ const colour = computed(() => appearance.tokens.colour[eventColour(props.detail.
     @click="$emit('go')"
   >
     <span class="mono w-20 shrink-0" :class="current ? 'text-t2' : 'text-t3'">{{
-      formatMoment(detail.event.atNs, 6).replace(' s', '')
+      formatEventTimestamp(detail.event.atNs).replace(' s', '')
     }}</span>
     <span
       class="mt-1.5 size-1.5 shrink-0 rounded-full"

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
+import { formatDuration, formatTimestamp } from '../../../src-main/api/index.ts';
 import FactList from '../../components/FactList.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { findFault } from '../../drawing/spans.ts';
@@ -11,7 +12,6 @@ import { useTimelineStore } from '../../stores/timeline.ts';
 import { useViewStore } from '../../stores/view.ts';
 import { faultTitle, parameterFacts } from '../../wording/faults.ts';
 import { targetWords } from '../../wording/targets.ts';
-import { formatDuration, formatMoment } from '../../wording/time.ts';
 import AboutFault from '../faults/AboutFault.vue';
 import { faultEntry } from '../faults/catalogue.ts';
 import { useFaultsStore } from '../faults/faults-store.ts';
@@ -45,8 +45,8 @@ const facts = computed(() => {
   if (!row) return [];
   return [
     { name: 'targets', value: targetWords(row.targets) },
-    { name: 'from', value: formatMoment(row.fromNs, 6) },
-    { name: 'until', value: row.toNs === null ? 'still active' : formatMoment(row.toNs, 6) },
+    { name: 'from', value: formatTimestamp(row.fromNs) },
+    { name: 'until', value: row.toNs === null ? 'still active' : formatTimestamp(row.toNs) },
     ...(row.toNs === null ? [] : [{ name: 'duration', value: formatDuration(row.toNs - row.fromNs) }]),
     ...parameterFacts(row.parameters),
   ];

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { hasBallots } from '../../../src-main/api/index.ts';
+import { formatDuration, formatEventTimestamp, hasBallots } from '../../../src-main/api/index.ts';
 import type { MessageDetail } from '../../../src-main/api/index.ts';
 import FactList from '../../components/FactList.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
@@ -8,7 +8,6 @@ import { useAsked } from '../../stores/asked.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { capital, count } from '../../wording/figures.ts';
 import { bodyFacts, entriesOf, explainMessage } from '../../wording/messages.ts';
-import { formatDuration, formatMoment } from '../../wording/time.ts';
 import { useFollowingStore } from '../following/following-store.ts';
 import { ballotOfMessage } from './ballot-of.ts';
 import BallotFill from './BallotFill.vue';
@@ -52,7 +51,7 @@ function timeFacts({
 }: MessageDetail): { name: string; value: string }[] {
   const after = (ns: number): string => `+ ${formatDuration(ns - sentNs)}`;
   return [
-    { name: 'sent', value: formatMoment(sentNs, 6) },
+    { name: 'sent', value: formatEventTimestamp(sentNs) },
     ...(arrivedNs === null ? [] : [{ name: 'arrived', value: after(arrivedNs) }]),
     ...(deliveredNs === null ? [] : [{ name: 'delivered', value: after(deliveredNs) }]),
     // A size of 0 means that an external trace did not record it.

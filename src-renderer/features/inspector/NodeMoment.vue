@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { describeMembers } from '../../../src-main/api/index.ts';
+import { describeMembers, formatDuration } from '../../../src-main/api/index.ts';
 import FactList from '../../components/FactList.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useClusterState } from '../../stores/cluster-state.ts';
@@ -8,7 +8,6 @@ import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { count } from '../../wording/figures.ts';
 import { appliedText, indexText, processWords } from '../../wording/node-facts.ts';
-import { formatDuration } from '../../wording/time.ts';
 
 /** Shows a summary of one node's state at the cursor. */
 const props = defineProps<{ id: string }>();

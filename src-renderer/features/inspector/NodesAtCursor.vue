@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import type { NodeState, Role } from '../../../src-main/api/index.ts';
+import { formatTimestamp } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useClusterState } from '../../stores/cluster-state.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
@@ -10,7 +11,6 @@ import { useSelectionStore } from '../../stores/selection.ts';
 import { ownBallotWords } from '../../wording/ballots.ts';
 import { indexText } from '../../wording/node-facts.ts';
 import { roleWord } from '../../wording/nodes.ts';
-import { formatMoment } from '../../wording/time.ts';
 
 /** Shows the state of every node at the cursor as a table. */
 const run = useRunStore();
@@ -43,7 +43,7 @@ function tone(node: NodeState): string {
 
 <template>
   <InspectorSection
-    v-bind="isNow ? { title: 'All nodes now' } : { title: 'All nodes', at: formatMoment(displayed.atNs, 5) }"
+    v-bind="isNow ? { title: 'All nodes now' } : { title: 'All nodes', at: formatTimestamp(displayed.atNs) }"
   >
     <p v-if="clusterState.error" class="text-fault">{{ clusterState.error }}</p>
     <table class="table-plain [&_td]:!px-1 [&_th]:!px-1">

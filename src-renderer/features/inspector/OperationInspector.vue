@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed } from 'vue';
+import { formatDuration, formatEventTimestamp } from '../../../src-main/api/index.ts';
 import FactList from '../../components/FactList.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useAsked } from '../../stores/asked.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { count } from '../../wording/figures.ts';
-import { formatDuration, formatMoment } from '../../wording/time.ts';
 import { operationWords } from '../following/followed-story.ts';
 import { useFollowingStore } from '../following/following-store.ts';
 
@@ -22,7 +22,7 @@ const facts = computed(() => {
   const { invokedNs, completedNs, index, node, attempts, result, error: why } = of;
   return [
     { name: 'client', value: of.client },
-    { name: 'called', value: formatMoment(invokedNs, 6) },
+    { name: 'called', value: formatEventTimestamp(invokedNs) },
     ...(completedNs === null ? [] : [{ name: 'took', value: formatDuration(completedNs - invokedNs) }]),
     ...(node === null ? [] : [{ name: 'answered by', value: node }]),
     ...(index === null ? [] : [{ name: run.words.entry, value: count(index) }]),

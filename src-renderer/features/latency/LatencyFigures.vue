@@ -1,13 +1,12 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import type { RunMeasure } from '../../../src-main/api/index.ts';
-import { certaintyOf, measureText, qualified } from '../../../src-main/api/index.ts';
+import { certaintyOf, formatMillisecondsValue, measureText, qualified } from '../../../src-main/api/index.ts';
 import { electionFigures } from '../../components/charts/series.ts';
 import type { Subject } from '../../components/charts/subjects.ts';
 import FigureStrip from '../../components/FigureStrip.vue';
 import { useRunStore } from '../../stores/run.ts';
 import { count } from '../../wording/figures.ts';
-import { formatMs } from '../../wording/time.ts';
 import type { LatencyData } from './latency-data.ts';
 import { useMoments } from './moments.ts';
 
@@ -24,7 +23,11 @@ const figures = computed(() => {
     const certainty = certaintyOf(measure, run.coverage, value);
     if (certainty === 'unknown') return { value: 'unknown', unit: '' };
     if (value === null || value === undefined) return { value: '–', unit: '' };
-    return { value: qualified(formatMs(value), certainty), unit: 'ms', go: () => show(subject, value) };
+    return {
+      value: qualified(formatMillisecondsValue(value), certainty),
+      unit: 'ms',
+      go: () => show(subject, value),
+    };
   };
   const sum = (of: 'chosen' | 'outbid'): string =>
     count((props.data?.ballots ?? []).reduce((total, ballots) => total + ballots[of], 0));

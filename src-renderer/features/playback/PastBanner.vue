@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed } from 'vue';
+import { formatDuration } from '../../../src-main/api/index.ts';
 import { keyLabel } from '../../commands/keys.ts';
 import { commandKey, runCommand } from '../../commands/registry.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useDisplayedStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { span } from '../../wording/figures.ts';
 
 /**
  * Shows how far the view is behind a live run, as a button that returns to the present. It sits inside the
@@ -15,7 +15,7 @@ const run = useRunStore();
 const cursor = useCursorStore();
 const displayed = useDisplayedStore();
 const key = computed(() => commandKey('playback.end'));
-const behind = computed(() => span(Math.max(0, (displayed.snapshot?.atNs ?? 0) - displayed.atNs)));
+const behind = computed(() => formatDuration(Math.max(0, (displayed.snapshot?.atNs ?? 0) - displayed.atNs)));
 </script>
 
 <template>

@@ -9,6 +9,7 @@ import {
   DropdownMenuTrigger,
 } from 'reka-ui';
 import { computed, useTemplateRef } from 'vue';
+import { formatEventTimestamp, formatTimestamp } from '../../../src-main/api/index.ts';
 import { keyLabel } from '../../commands/keys.ts';
 import { commandKey, runCommand } from '../../commands/registry.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
@@ -16,7 +17,6 @@ import { useDisplayedStore } from '../../stores/displayed.ts';
 import { RATES, rateLabel, rateWords } from '../../stores/playback.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { digitsAtRate } from '../../wording/figures.ts';
-import { formatMoment } from '../../wording/time.ts';
 import { usePlayFocus } from './play-focus.ts';
 
 const run = useRunStore();
@@ -25,8 +25,8 @@ const displayed = useDisplayedStore();
 
 const running = computed(() => cursor.playing || cursor.atEdge);
 const digits = computed(() => (cursor.playing || cursor.atEdge ? digitsAtRate(cursor.rate) : 6));
-const time = computed(() => formatMoment(displayed.atNs, digits.value));
-const longest = computed(() => Math.max(formatMoment(run.endNs, 6).length, 10));
+const time = computed(() => formatTimestamp(displayed.atNs, digits.value));
+const longest = computed(() => Math.max(formatEventTimestamp(run.endNs).length, 10));
 const label = computed(() => rateLabel(cursor.rate));
 const backwardsKey = computed(() => commandKey('playback.backwards'));
 usePlayFocus(useTemplateRef<HTMLElement>('play'));
@@ -40,7 +40,7 @@ const BUTTON = 'button button-bare h-7 w-7 !px-0 text-t2 hover:text-t1';
       <span data-testid="cursor" class="inline-block" :style="{ minWidth: `${longest}ch` }">{{ time }}</span>
       <!-- For a live run, `PastBanner` shows the distance to the present instead. -->
       <span v-if="!run.live" class="hidden text-t3 min-[1100px]:inline">
-        of {{ formatMoment(run.endNs, 3) }}</span
+        of {{ formatTimestamp(run.endNs) }}</span
       >
     </span>
     <button

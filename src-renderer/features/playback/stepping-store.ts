@@ -1,6 +1,7 @@
 import { defineStore } from 'pinia';
 import { ref } from 'vue';
 import type { MetStep, ProtocolWords, StepKind } from '../../../src-main/api/index.ts';
+import { formatTimestamp } from '../../../src-main/api/index.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useHistoryStore } from '../../stores/history.ts';
@@ -8,7 +9,6 @@ import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineFilterStore } from '../../stores/timeline-filter.ts';
 import { sentenceOf } from '../../wording/figures.ts';
-import { formatMoment } from '../../wording/time.ts';
 import { useChecksStore } from '../checks/checks-store.ts';
 import { selectedBy } from '../checks/known-checks.ts';
 
@@ -44,7 +44,7 @@ export const useSteppingStore = defineStore('stepping', () => {
     let answer = await run.query('step', { atNs, direction, kind, ...(id && { id }), ...passing });
     while (answer !== null && 'goOnNs' in answer) {
       const { goOnNs } = answer;
-      announcer.announce(`No match for the filter up to ${formatMoment(goOnNs, 3)}. Still searching…`);
+      announcer.announce(`No match for the filter up to ${formatTimestamp(goOnNs)}. Still searching…`);
       answer = await run.query('step', { atNs: goOnNs, direction, kind, ...passing });
       if (run.runId !== runId || cursor.atNs !== atNs || passing.filter !== filter.asked.filter)
         return undefined;
@@ -70,7 +70,7 @@ export const useSteppingStore = defineStore('stepping', () => {
         const filtered =
           (kind === 'event' || kind === 'message') && filter.active ? ' matching the filter' : '';
         announcer.announce(
-          `There is no ${nameOf(kind, run.words)}${filtered} ${where} ${formatMoment(atNs, 6)}.`,
+          `There is no ${nameOf(kind, run.words)}${filtered} ${where} ${formatTimestamp(atNs)}.`,
         );
         return;
       }
@@ -78,7 +78,7 @@ export const useSteppingStore = defineStore('stepping', () => {
       met.value = { ...answer, kind };
       if (answer.ballot === undefined) selectMet(kind, answer.id);
       else selection.select('ballot', String(answer.ballot));
-      announcer.announce(`${formatMoment(answer.atNs, 6)}: ${answer.text}`);
+      announcer.announce(`${formatTimestamp(answer.atNs)}: ${answer.text}`);
     } catch (cause) {
       announcer.announce(sentenceOf(cause));
     } finally {

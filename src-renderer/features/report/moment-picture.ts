@@ -3,12 +3,12 @@
  * resolution.
  */
 import type { TraceInfo } from '../../../src-main/api/index.ts';
+import { formatTimestamp } from '../../../src-main/api/index.ts';
 import type { Palette } from '../../drawing/palette.ts';
 import { RUN_SCALE, writeMoment } from '../../drawing/ruler.ts';
 import { stackSpans } from '../../drawing/spans.ts';
 import type { Viewport } from '../../drawing/viewport.ts';
 import { clampViewport, spanOf } from '../../drawing/viewport.ts';
-import { formatMoment } from '../../wording/time.ts';
 import { drawGutter, gutterWords } from '../timeline/picture/draw-gutter.ts';
 import { drawCursor } from '../timeline/picture/draw-overlay.ts';
 import { GUTTER_PX, layoutTimeline } from '../timeline/picture/layout.ts';
@@ -86,7 +86,7 @@ export async function paintMoment(
     dataUrl: canvas.toDataURL('image/png'),
     widthPx: layout.widthPx,
     heightPx: layout.heightPx,
-    text: `The Timeline from ${formatMoment(view.fromNs, 4)} to ${formatMoment(view.toNs, 4)}, with the cursor at ${formatMoment(atNs, 4)}.`,
+    text: `The Timeline from ${formatTimestamp(view.fromNs)} to ${formatTimestamp(view.toNs)}, with the cursor at ${formatTimestamp(atNs)}.`,
   };
 }
 

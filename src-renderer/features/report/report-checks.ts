@@ -2,6 +2,8 @@
 import {
   countOutcomes,
   describeRepeats,
+  formatEventTimestamp,
+  formatTimestamp,
   groupFindings,
   outcomeOf,
   RELATED_FINDINGS,
@@ -9,7 +11,6 @@ import {
 import type { RuleFindings, TraceCheck, TraceInfo } from '../../../src-main/api/index.ts';
 import { formatSelection } from '../../stores/selection.ts';
 import { counted } from '../../wording/figures.ts';
-import { formatMoment } from '../../wording/time.ts';
 import { ruleName, ruleText } from '../../wording/verdicts.ts';
 import { ruleRows, selectedBy } from '../checks/known-checks.ts';
 import { contradictionFigure } from './contradiction-figure.ts';
@@ -106,7 +107,7 @@ function found(finding: ReportFinding, check: TraceCheck | null, info: TraceInfo
   return html`<article class="finding">
     <header>
       <h3>${ruleName(rule)}</h3>
-      <span class="when">${formatMoment(atNs, 6)}</span>
+      <span class="when">${formatTimestamp(atNs)}</span>
       ${linkTo(info, atNs, selected === null ? undefined : formatSelection(selected))}
     </header>
     ${
@@ -121,7 +122,7 @@ function found(finding: ReportFinding, check: TraceCheck | null, info: TraceInfo
       !redacted &&
       evidence.length > 0 &&
       html`<ul class="evidence">
-        ${evidence.map((one) => html`<li><span class="mono">${formatMoment(one.atNs, 6)}</span> ${one.text}</li>`)}
+        ${evidence.map((one) => html`<li><span class="mono">${formatEventTimestamp(one.atNs)}</span> ${one.text}</li>`)}
       </ul>`
     }
     ${picture !== null && pictureFigure(picture)}

@@ -2,12 +2,11 @@
  * The Bookmarks section of a report: each bookmark's note, the Timeline around it, and the state of every
  * node.
  */
-import { wordsOf } from '../../../src-main/api/index.ts';
+import { formatTimestamp, wordsOf } from '../../../src-main/api/index.ts';
 import type { NodeState, ProtocolWords, TraceInfo } from '../../../src-main/api/index.ts';
 import { ownBallotWords } from '../../wording/ballots.ts';
 import { appliedText, indexText } from '../../wording/node-facts.ts';
 import { roleWord } from '../../wording/nodes.ts';
-import { formatMoment } from '../../wording/time.ts';
 import { html } from './markup.ts';
 import type { Markup } from './markup.ts';
 import type { ReportChoice, ReportData, ReportMoment } from './report-data.ts';
@@ -35,7 +34,7 @@ function momentPart(
   { redacted }: ReportChoice,
 ): Markup {
   const words = wordsOf(info.protocol);
-  const when = formatMoment(bookmark.atNs, 6);
+  const when = formatTimestamp(bookmark.atNs);
   const sentence = event !== null && !(redacted && WRITTEN_KINDS.has(event.event.kind)) && event.text;
   return html`<article class="moment" aria-labelledby="moment-${number}">
     <header>

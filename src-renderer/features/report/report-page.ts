@@ -5,6 +5,7 @@ import type { TraceInfo } from '../../../src-main/api/index.ts';
 import {
   certaintyOf,
   coverageNotes,
+  formatTimestamp,
   isClientHistory,
   measureText,
   protocolName,
@@ -13,7 +14,6 @@ import {
 } from '../../../src-main/api/index.ts';
 import type { Tokens } from '../../drawing/tokens.ts';
 import { bytes, count, counted } from '../../wording/figures.ts';
-import { formatMoment } from '../../wording/time.ts';
 import { ruleName } from '../../wording/verdicts.ts';
 import { html, Markup } from './markup.ts';
 import { checks } from './report-checks.ts';
@@ -102,7 +102,7 @@ function facts({ info, figures: run, elections: held }: ReportData): Markup {
   const notes = coverageNotes(coverage);
   const rows: [string, string, wide?: boolean][] = [
     ['started', coverage.times === 'none' ? 'unknown' : utc(info.startedAt)],
-    ['duration', measureText('duration', coverage, info.durationNs, (ns) => formatMoment(ns, 3))],
+    ['duration', measureText('duration', coverage, info.durationNs, (ns) => formatTimestamp(ns))],
     ['nodes', qualified(info.nodes.join(', '), certaintyOf('nodes', coverage))],
     ['seed', hasSetup ? String(info.seed) : 'unknown'],
     ...(words.isLed

@@ -2,6 +2,8 @@
 import {
   ASPECT_NAMES,
   certaintyOf,
+  formatMilliseconds,
+  formatTimestamp,
   leaderlessMs,
   measureText,
   qualified,
@@ -17,9 +19,8 @@ import type {
   TraceInfo,
 } from '../../../src-main/api/index.ts';
 import { electionTerm, firstCommitText, votersText } from '../../wording/election-times.ts';
-import { faultTitle } from '../../wording/faults.ts';
-import { bytes, count, counted, milliseconds } from '../../wording/figures.ts';
-import { formatMoment } from '../../wording/time.ts';
+import { faultTitle, parameterLines } from '../../wording/faults.ts';
+import { bytes, count, counted } from '../../wording/figures.ts';
 import { latencyChart } from './latency-chart.ts';
 import { html } from './markup.ts';
 import type { Markup } from './markup.ts';
@@ -55,7 +56,7 @@ export function elections(data: ReportData): Markup {
           <th scope="row">${row.leader}</th>
           ${numbers(electionTerm(row, words))}
           <td>${row.previousLeader ?? (coverage.roles === 'full' ? 'none' : 'unknown')}</td>
-          ${numbers(formatMoment(row.electedNs, 4), ...electionTimes(row, words, coverage))}
+          ${numbers(formatTimestamp(row.electedNs), ...electionTimes(row, words, coverage))}
           <td>${votersText(row, coverage)}</td>
           <td>${linkTo(info, row.startedNs, `election:${row.number}`)}</td>
         </tr>`,
@@ -67,7 +68,7 @@ function electionTimes(row: ElectionRow, words: ProtocolWords, coverage: Coverag
   return [
     msText('detection', coverage, row.detectionMs),
     msText('campaign', coverage, row.campaignMs),
-    firstCommitText(row, milliseconds(row.firstCommitMs ?? 0), words, coverage),
+    firstCommitText(row, formatMilliseconds(row.firstCommitMs ?? 0), words, coverage),
     msText('leaderless', coverage, leaderlessMs(row)),
     msText('downtime', coverage, row.downtimeMs),
     measureText('splitVotes', coverage, row.splitVotes, count),
@@ -75,7 +76,7 @@ function electionTimes(row: ElectionRow, words: ProtocolWords, coverage: Coverag
 }
 
 function msText(measure: RunMeasure, coverage: Coverage, ms: number | null): string {
-  return qualified(ms === null ? '–' : milliseconds(ms), certaintyOf(measure, coverage, ms));
+  return qualified(ms === null ? '–' : formatMilliseconds(ms), certaintyOf(measure, coverage, ms));
 }
 
 /**
@@ -209,8 +210,8 @@ export function faults({ faults: rows, exits, info }: ReportData): Markup {
       (row) =>
         html`<tr>
           <th scope="row">${faultTitle(row)}</th>
-          ${numbers(formatMoment(row.fromNs, 4), row.toNs === null ? 'the end' : formatMoment(row.toNs, 4))}
-          <td>${parameterWords(row.parameters)}</td>
+          ${numbers(formatTimestamp(row.fromNs), row.toNs === null ? 'the end' : formatTimestamp(row.toNs))}
+          <td>${parameterLines(row.parameters).join(', ') || '–'}</td>
           <td>${linkTo(info, row.fromNs, `fault:${row.id}`)}</td>
         </tr>`,
     ),
@@ -230,22 +231,11 @@ function processExits(exits: readonly EventDetail[], info: TraceInfo): Markup {
       ({ id, text, event }) =>
         html`<tr>
           <th scope="row">${text}</th>
-          ${numbers(formatMoment(event.atNs, 4))}
+          ${numbers(formatTimestamp(event.atNs))}
           <td>${linkTo(info, event.atNs, `event:${id}`)}</td>
         </tr>`,
     ),
   });
-}
-
-/**
- * Formats fault parameters, such as `meanMs 20, jitterMs 5`. A partition's shape is omitted because it is in
- * the title.
- */
-function parameterWords(parameters: object): string {
-  const words = Object.entries(parameters).flatMap(([name, value]) =>
-    name === 'shape' ? [] : [`${name} ${typeof value === 'object' ? JSON.stringify(value) : String(value)}`],
-  );
-  return words.join(', ') || '–';
 }
 
 export function settings({ options, scenario, coverage }: TraceInfo, { redacted }: ReportChoice): Markup {

@@ -1,8 +1,8 @@
 /** Helpers for the tables of a report. */
 import type { TraceInfo } from '../../../src-main/api/index.ts';
+import { formatTimestamp } from '../../../src-main/api/index.ts';
 import { formatLink } from '../../../src-main/api/links.ts';
 import { count } from '../../wording/figures.ts';
-import { formatMoment } from '../../wording/time.ts';
 import { html } from './markup.ts';
 import type { Markup } from './markup.ts';
 import type { ReportSection } from './report-data.ts';
@@ -72,7 +72,7 @@ export function linkTo({ runId }: TraceInfo, atNs: number, select?: string): Mar
   return html`<a
     class="link"
     href="${link}"
-    aria-label="Open the run at ${formatMoment(atNs, 6)} in Quorum Lab"
+    aria-label="Open the run at ${formatTimestamp(atNs)} in Quorum Lab"
     >open</a
   >`;
 }

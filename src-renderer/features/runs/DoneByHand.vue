@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { describeCommand } from '../../../src-main/api/index.ts';
+import { describeCommand, formatTimestamp } from '../../../src-main/api/index.ts';
 import { useAsked } from '../../stores/asked.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
@@ -57,7 +57,7 @@ function go(row: { id: string; atNs: number }): void {
         class="grid min-h-7 w-full cursor-pointer grid-cols-[4.5rem_1fr] items-baseline gap-2 rounded py-0.5 text-left hover:bg-s2"
         @click="go(row)"
       >
-        <span class="mono text-t2">{{ (row.atNs / 1e9).toFixed(4) }}</span>
+        <span class="mono text-t2">{{ formatTimestamp(row.atNs).replace(' s', '') }}</span>
         <span class="min-w-0 wrap-anywhere">
           <span :class="row.refused && 'text-t2 line-through'">{{ row.words }}</span>
           <span v-if="row.refused" class="block text-fault">{{ row.refused }}</span>

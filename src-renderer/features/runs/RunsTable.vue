@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { DropdownMenuItem } from 'reka-ui';
 import { computed, nextTick, ref } from 'vue';
-import { nobodyLeads, protocolName } from '../../../src-main/api/index.ts';
+import { formatDuration, nobodyLeads, protocolName } from '../../../src-main/api/index.ts';
 import type { RunSummary } from '../../../src-main/api/index.ts';
 import { useWindowRoom } from '../../components/window-room.ts';
 import { useDisplayedStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useRunsStore } from '../../stores/runs.ts';
-import { bytes, count, span, wallClock } from '../../wording/figures.ts';
+import { bytes, count, wallClock } from '../../wording/figures.ts';
 import { verificationWords } from '../../wording/verification.ts';
 import { useCompareStore } from '../compare/compare-store.ts';
 import RunOutcome from '../ending/RunOutcome.vue';
@@ -200,7 +200,9 @@ function move(event: KeyboardEvent, by: 1 | -1): void {
               >
             </td>
             <td class="mono whitespace-nowrap text-t2">{{ wallClock(summary.startedAt) }}</td>
-            <td v-if="!narrow" class="mono text-right whitespace-nowrap">{{ span(summary.durationNs) }}</td>
+            <td v-if="!narrow" class="mono text-right whitespace-nowrap">
+              {{ formatDuration(summary.durationNs) }}
+            </td>
             <td v-if="medium" class="mono text-right">{{ summary.nodes }}</td>
             <td v-if="wide" class="whitespace-nowrap text-t2">{{ summary.profile }}</td>
             <td v-if="medium" class="mono text-right">{{ count(summary.events) }}</td>

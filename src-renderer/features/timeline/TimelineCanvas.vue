@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef, watch } from 'vue';
+import { formatDuration } from '../../../src-main/api/index.ts';
 import { useDrawingScale, useSurface, useSurfaceSize } from '../../components/surface.ts';
 import { makePalette } from '../../drawing/palette.ts';
 import { scaleFor, writeMoment } from '../../drawing/ruler.ts';
@@ -7,7 +8,6 @@ import { stackSpans } from '../../drawing/spans.ts';
 import { spanOf } from '../../drawing/viewport.ts';
 import type { Viewport } from '../../drawing/viewport.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
-import { formatDuration } from '../../wording/time.ts';
 import BookmarkFlags from '../bookmarks/BookmarkFlags.vue';
 import { isWatched, logFrame } from './frame-log.ts';
 import HiddenRows from './HiddenRows.vue';

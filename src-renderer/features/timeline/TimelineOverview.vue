@@ -2,6 +2,7 @@
 import { useDocumentVisibility, useEventListener } from '@vueuse/core';
 import { computed, onScopeDispose, ref, shallowRef, watch } from 'vue';
 import type { DensityBucket, ElectionRow, FaultRow } from '../../../src-main/api/index.ts';
+import { formatTimestamp } from '../../../src-main/api/index.ts';
 import { useDrawingScale, useSurface, useSurfaceSize } from '../../components/surface.ts';
 import { makePalette } from '../../drawing/palette.ts';
 import { clampViewport, spanOf, xToTime } from '../../drawing/viewport.ts';
@@ -9,7 +10,6 @@ import { useAppearanceStore } from '../../stores/appearance.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
-import { formatMoment } from '../../wording/time.ts';
 import BookmarkFlags from '../bookmarks/BookmarkFlags.vue';
 import { drawOverview } from './picture/draw-overview.ts';
 import { GUTTER_PX } from './picture/layout.ts';
@@ -161,7 +161,7 @@ const said = slowly(() => {
   const percent = Math.round((100 * (fromNs + toNs)) / 2 / Math.max(run.endNs, 1));
   return {
     percent: Math.min(Math.max(percent, 0), 100),
-    text: `${formatMoment(fromNs, 3)} to ${formatMoment(toNs, 3)}`,
+    text: `${formatTimestamp(fromNs)} to ${formatTimestamp(toNs)}`,
   };
 }, SAID_MS);
 </script>

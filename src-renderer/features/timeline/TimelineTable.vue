@@ -2,6 +2,7 @@
 import { useDebounce } from '@vueuse/core';
 import { computed, nextTick, ref, watch } from 'vue';
 import type { BallotRow, EventFilter, EventKind, OperationRow } from '../../../src-main/api/index.ts';
+import { formatDuration, formatEventTimestamp, formatTimestamp } from '../../../src-main/api/index.ts';
 import ChoiceRow from '../../components/ChoiceRow.vue';
 import { useAsked } from '../../stores/asked.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
@@ -12,7 +13,6 @@ import { useTimelineStore } from '../../stores/timeline.ts';
 import { ballotSentence } from '../../wording/ballots.ts';
 import { messageOf } from '../../wording/events.ts';
 import { count, counted } from '../../wording/figures.ts';
-import { formatDuration, formatMoment } from '../../wording/time.ts';
 import { operationWords } from '../following/followed-story.ts';
 import { EVENT_GROUPS } from './event-groups.ts';
 import { describeFate, endOf } from './picture/arrows.ts';
@@ -194,8 +194,8 @@ const shownText = computed(() => {
   const all = what.value === 'messages' ? messages.answer.value?.all : undefined;
   const passing =
     (all === undefined ? '' : ` matching (${count(all)} in total)`) +
-    (what.value === 'events' && goOnNs.value !== null ? ` from ${formatMoment(goOnNs.value, 3)}` : '') +
-    (searchedNs.value === undefined ? '' : ` up to ${formatMoment(searchedNs.value, 3)}`);
+    (what.value === 'events' && goOnNs.value !== null ? ` from ${formatTimestamp(goOnNs.value)}` : '') +
+    (searchedNs.value === undefined ? '' : ` up to ${formatTimestamp(searchedNs.value)}`);
   return received < total.value
     ? `${shown} of ${count(total.value)}${passing}; zoom in to see all`
     : `${shown} ${what.value}${passing}`;
@@ -284,7 +284,7 @@ watch(chosen, async () => {
             @click="go(row)"
             @keydown="onKeydown($event, row)"
           >
-            <td class="mono text-right whitespace-nowrap text-t2">{{ formatMoment(row.atNs, 6) }}</td>
+            <td class="mono text-right whitespace-nowrap text-t2">{{ formatEventTimestamp(row.atNs) }}</td>
             <td class="mono whitespace-nowrap">{{ row.where }}</td>
             <td class="mono whitespace-nowrap text-t2">{{ row.kind }}</td>
             <td class="wrap-anywhere">{{ row.words }}</td>
@@ -292,7 +292,7 @@ watch(chosen, async () => {
         </tbody>
       </table>
       <p v-if="rows.length === 0 && searchedNs === undefined" class="px-3.5 py-3 text-t2">
-        No matches {{ goOnNs === null ? 'in this time range' : `after ${formatMoment(goOnNs, 3)}` }}. Zoom out
+        No matches {{ goOnNs === null ? 'in this time range' : `after ${formatTimestamp(goOnNs)}` }}. Zoom out
         (−) or clear the filter.
       </p>
     </div>

@@ -1,7 +1,7 @@
 import type { ProtocolWords } from '../../../src-main/api/index.ts';
+import { formatTimestamp } from '../../../src-main/api/index.ts';
 import type { Viewport } from '../../drawing/viewport.ts';
 import { count } from '../../wording/figures.ts';
-import { formatMoment } from '../../wording/time.ts';
 import type { TimelineData } from './picture/look.ts';
 
 type Words = Pick<ProtocolWords, 'values' | 'contest'>;
@@ -32,7 +32,7 @@ export function leftOut(
   if (passing) {
     const { searched, drawn, total } = passing;
     if (Math.max(view.fromNs, 0) < searched.fromNs || Math.min(view.toNs, loaded.edgeNs) > searched.toNs)
-      return `searched from ${formatMoment(searched.fromNs, 3)} to ${formatMoment(searched.toNs, 3)}; zoom in for the rest`;
+      return `searched from ${formatTimestamp(searched.fromNs)} to ${formatTimestamp(searched.toNs)}; zoom in for the rest`;
     return drawn < total ? `${count(drawn)} of ${count(total)} arrows drawn; zoom in to see all` : null;
   }
   if (crowded.length === 0) return null;

@@ -1,7 +1,7 @@
 /**
  * Converts the logs of all nodes to the rows of the log matrix, with one row per node and one cell per index.
  */
-import { RAFT_WORDS } from '../../../src-main/api/index.ts';
+import { formatTimestamp, RAFT_WORDS } from '../../../src-main/api/index.ts';
 import type {
   LogIndex,
   LogWindow,
@@ -10,7 +10,6 @@ import type {
   RemovedEntry,
   Term,
 } from '../../../src-main/api/index.ts';
-import { formatMoment } from '../../wording/time.ts';
 import type { SnapshotBlock } from './log-window.ts';
 import { snapshotBlock } from './log-window.ts';
 
@@ -103,7 +102,7 @@ function titleOf(
   const before =
     removed === null
       ? ''
-      : `an entry from ${words.named(removed.term)} was removed at ${formatMoment(removed.atNs, 3)}`;
+      : `an entry from ${words.named(removed.term)} was removed at ${formatTimestamp(removed.atNs)}`;
   const place = `${node.node}, ${words.entry} ${index}`;
   if (term === null || ballot === null) {
     if (before !== '') return `${place}: ${before}`;

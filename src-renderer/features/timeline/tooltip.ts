@@ -1,12 +1,18 @@
 /** Builds the tooltip for the item under the pointer: a title and a few lines of detail. */
-import { FULL_COVERAGE, RAFT_WORDS } from '../../../src-main/api/index.ts';
+import {
+  formatDuration,
+  formatMillisecondsValue,
+  formatTimestamp,
+  FULL_COVERAGE,
+  grouped,
+  RAFT_WORDS,
+} from '../../../src-main/api/index.ts';
 import type { Coverage, OperationBucket, ProtocolWords } from '../../../src-main/api/index.ts';
 import { electionTitle, interruptionTitle } from '../../drawing/spans.ts';
 import { electionSum, interruptionSum } from '../../wording/election-times.ts';
 import { ballotOutcome, ballotSentence, contestTitles } from '../../wording/ballots.ts';
 import { faultTitle, parameterLines } from '../../wording/faults.ts';
 import { counted } from '../../wording/figures.ts';
-import { formatDuration, formatMoment, formatMs, groupThousands } from '../../wording/time.ts';
 import { ruleName } from '../../wording/verdicts.ts';
 import type { Hit } from './picture/hit.ts';
 import { describeFate } from './picture/arrows.ts';
@@ -22,7 +28,7 @@ export interface TooltipText {
 export function tooltipText(
   hit: Hit,
   buckets: readonly OperationBucket[],
-  write: (atNs: number, decimals: number) => string = formatMoment,
+  write: (atNs: number, decimals: number) => string = formatTimestamp,
   words: ProtocolWords = RAFT_WORDS,
   coverage: Coverage = FULL_COVERAGE,
 ): TooltipText | null {
@@ -68,7 +74,7 @@ export function tooltipText(
     case 'ballots': {
       const { lane, chosen, outbid } = hit.run;
       return {
-        title: `${lane.node}: ${counted(chosen, 'ballot')} chosen, ${groupThousands(outbid)} preempted`,
+        title: `${lane.node}: ${counted(chosen, 'ballot')} chosen, ${grouped(outbid)} preempted`,
         lines: ['double-click to zoom in'],
       };
     }
@@ -119,13 +125,15 @@ export function tooltipText(
       const latency =
         bucket.p50Ms === null
           ? []
-          : [`p50 ${formatMs(bucket.p50Ms)} ms · p99 ${formatMs(bucket.p99Ms ?? bucket.p50Ms)} ms`];
+          : [
+              `p50 ${formatMillisecondsValue(bucket.p50Ms)} ms · p99 ${formatMillisecondsValue(bucket.p99Ms ?? bucket.p50Ms)} ms`,
+            ];
       const trouble =
         bucket.failed + bucket.unknown > 0
-          ? [`${groupThousands(bucket.failed)} failed · ${groupThousands(bucket.unknown)} unknown`]
+          ? [`${grouped(bucket.failed)} failed · ${grouped(bucket.unknown)} unknown`]
           : [];
       return {
-        title: `${groupThousands(bucket.acknowledged)} acknowledged in ${width}`,
+        title: `${grouped(bucket.acknowledged)} acknowledged in ${width}`,
         lines: [...latency, ...trouble],
       };
     }

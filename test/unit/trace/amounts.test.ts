@@ -1,11 +1,11 @@
 /** Sizes and durations at the edges of their units. */
 import { expect, it } from 'vitest';
+import { sizeText } from '../../../src-main/trace/model/amounts.ts';
 import {
-  millisecondsText,
-  sizeText,
-  spanText,
-  wholeSpanText,
-} from '../../../src-main/trace/model/amounts.ts';
+  formatDuration,
+  formatEstimate,
+  formatMilliseconds,
+} from '../../../src-main/trace/model/time-format.ts';
 
 it.each([
   ...[[0, '0 B'] as const, [999, '999 B'] as const, [1_000, '1.0 kB'] as const],
@@ -20,16 +20,16 @@ it.each([
   ...[[119.4, '1 min 59 s'] as const, [119.6, '2 min 0 s'] as const, [3_599.4, '59 min 59 s'] as const],
   ...[[3_599.6, '1 h 0 min'] as const, [7_169, '1 h 59 min'] as const, [7_171, '2 h 0 min'] as const],
 ])('%d seconds are %s', (seconds, text) => {
-  expect(spanText(seconds * 1e9)).toBe(text);
+  expect(formatDuration(seconds * 1e9)).toBe(text);
 });
 
 it('whole seconds carry as well', () => {
-  expect([59.4, 59.6].map((seconds) => wholeSpanText(seconds * 1e9))).toEqual(['59 s', '1 min 0 s']);
+  expect([59.4, 59.6].map((seconds) => formatEstimate(seconds * 1e9))).toEqual(['59 s', '1 min 0 s']);
 });
 
 it.each([
   ...[[0.994, '0.99 ms'] as const, [0.996, '1.0 ms'] as const, [99.94, '99.9 ms'] as const],
   ...[[99.96, '100 ms'] as const, [999.4, '999 ms'] as const, [999.6, '1,000 ms'] as const],
 ])('%d milliseconds are %s', (ms, text) => {
-  expect(millisecondsText(ms)).toBe(text);
+  expect(formatMilliseconds(ms)).toBe(text);
 });

@@ -1,5 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { MessageRow } from '../../../src-main/api/index.ts';
+import {
+  formatDuration,
+  formatMilliseconds,
+  formatTimestamp,
+} from '../../../src-main/trace/model/time-format.ts';
 import { parseLine } from '../../../src-renderer/features/cluster/console-line.ts';
 import {
   flightLabel,
@@ -13,9 +18,8 @@ import { readPlace, writePlace } from '../../../src-renderer/features/places/pla
 import { parseSelection } from '../../../src-renderer/stores/selection.ts';
 import { defaultSettings, readSettings, writeSettings } from '../../../src-renderer/stores/settings.ts';
 import { breakages } from '../../../src-renderer/wording/faults.ts';
-import { bytes, milliseconds, span } from '../../../src-renderer/wording/figures.ts';
+import { bytes } from '../../../src-renderer/wording/figures.ts';
 import { nodeDetail, nodeSentence } from '../../../src-renderer/wording/nodes.ts';
-import { formatMoment } from '../../../src-renderer/wording/time.ts';
 import { node, RUN } from './fake-lab.ts';
 
 function vote(changes: Partial<MessageRow> = {}): MessageRow {
@@ -265,7 +269,12 @@ describe('what is broken', () => {
 
 describe('words and figures', () => {
   it('carry units and as many digits as they need', () => {
-    expect([0.16, 4.3, 493, 1_204].map(milliseconds)).toEqual(['0.16 ms', '4.3 ms', '493 ms', '1,204 ms']);
+    expect([0.16, 4.3, 493, 1_204].map(formatMilliseconds)).toEqual([
+      '0.16 ms',
+      '4.3 ms',
+      '493 ms',
+      '1,204 ms',
+    ]);
     expect([412, 4_100, 400_000, 12.3e6, 2.5e9].map(bytes)).toEqual([
       '412 B',
       '4.1 kB',
@@ -273,8 +282,8 @@ describe('words and figures', () => {
       '12.3 MB',
       '2.50 GB',
     ]);
-    expect([0.4e9, 200e9, 7_500e9].map(span)).toEqual(['0.4 s', '3 min 20 s', '2 h 5 min']);
-    expect(formatMoment(2.460112e9, 6)).toBe('2.460112 s');
+    expect([0.4e9, 200e9, 7_500e9].map(formatDuration)).toEqual(['0.4 s', '3 min 20 s', '2 h 5 min']);
+    expect(formatTimestamp(2.460112e9, 6)).toBe('2.460112 s');
   });
   it('say what matters most about a node', () => {
     expect(nodeDetail(node('n1', { votedFor: 'n3', lastIndex: 10 }), 10, 0)).toBe('vote n3');

@@ -11,6 +11,7 @@ import { runHeader } from '../../../src-main/scenarios/header.ts';
 import { readProfile, resolveOptions } from '../../../src-main/scenarios/profile.ts';
 import { runSimulated } from '../../../src-main/scenarios/run-simulated.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
+import { formatMilliseconds } from '../../../src-main/trace/model/time-format.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import { readEventsOfKinds } from '../../../src-main/trace/reader/rows.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
@@ -18,7 +19,6 @@ import { electionFigures } from '../../../src-renderer/components/charts/series.
 import { figuresTable } from '../../../src-renderer/features/compare/figures-table.ts';
 import { electionSentence, stretchSentence } from '../../../src-renderer/stores/elections.ts';
 import { electionSum, interruptionSum } from '../../../src-renderer/wording/election-times.ts';
-import { milliseconds } from '../../../src-renderer/wording/figures.ts';
 
 let folder: string;
 beforeAll(() => (folder = mkdtempSync(path.join(tmpdir(), 'leaderless-everywhere-'))));
@@ -99,9 +99,9 @@ function agreed({ result, measured, info, elections, leaderless, figures }: Run)
   expect(compared.find(({ name }) => name === 'median leaderless time')?.a).toBeCloseTo(ms, 6);
   const election = elections.find(({ number }) => number === stretch.election);
   const badge = election ? electionSentence(election) : stretchSentence(stretch, info.durationNs);
-  expect(badge).toContain(milliseconds(ms));
+  expect(badge).toContain(formatMilliseconds(ms));
   const timeline = election ? electionSum(election) : interruptionSum(stretch);
-  expect(timeline.split(/ =|, /)[0]).toBe(milliseconds(ms));
+  expect(timeline.split(/ =|, /)[0]).toBe(formatMilliseconds(ms));
   if (election) {
     const told = result.elections.find(({ term }) => term === election.term);
     expect(told?.leaderlessMs).toBeCloseTo(ms, 6);

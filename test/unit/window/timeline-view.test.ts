@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { effectScope, nextTick, reactive } from 'vue';
+import { formatDuration, formatTimestamp, grouped } from '../../../src-main/api/index.ts';
 import { RUN_SCALE, relativeScale, wallScale, writeMoment } from '../../../src-renderer/drawing/ruler.ts';
 import { chooseTicks, roundBuckets } from '../../../src-renderer/drawing/ticks.ts';
 import {
@@ -27,12 +28,7 @@ import {
 import type { LoadedFor } from '../../../src-renderer/features/timeline/picture/buffer.ts';
 import { createViewpoint } from '../../../src-renderer/stores/viewpoint.ts';
 import type { Viewpoint } from '../../../src-renderer/stores/viewpoint.ts';
-import {
-  formatCursor,
-  formatDuration,
-  formatMoment,
-  groupThousands,
-} from '../../../src-renderer/wording/time.ts';
+import { formatCursor } from '../../../src-renderer/wording/time.ts';
 
 const SECOND = 1e9;
 const RUN = 8 * SECOND;
@@ -272,14 +268,14 @@ describe('the ruler', () => {
 
 describe('moments and durations in words', () => {
   it('writes moments with the decimals asked for', () => {
-    expect(formatMoment(2_477_530_412, 5)).toBe('2.47753 s');
-    expect(formatMoment(2_477_530_412, 9)).toBe('2.477530412 s');
-    expect(formatMoment(0, 0)).toBe('0 s');
+    expect(formatTimestamp(2_477_530_412, 5)).toBe('2.47753 s');
+    expect(formatTimestamp(2_477_530_412, 9)).toBe('2.477530412 s');
+    expect(formatTimestamp(0, 0)).toBe('0 s');
   });
 
   it('turns to minutes and hours without losing a carry', () => {
-    expect(formatMoment(59_999_999_999, 3)).toBe('1:00.000');
-    expect(formatMoment(3_849_500_000_000, 1)).toBe('1:04:09.5');
+    expect(formatTimestamp(59_999_999_999, 3)).toBe('1:00.000');
+    expect(formatTimestamp(3_849_500_000_000, 1)).toBe('1:04:09.5');
   });
 
   it('makes the cursor as precise as a pixel', () => {
@@ -297,8 +293,8 @@ describe('moments and durations in words', () => {
   });
 
   it('groups thousands', () => {
-    expect(groupThousands(12_031)).toBe('12,031');
-    expect(groupThousands(400)).toBe('400');
+    expect(grouped(12_031)).toBe('12,031');
+    expect(grouped(400)).toBe('400');
   });
 });
 

@@ -1,9 +1,8 @@
 /** The data for the clients row: acknowledged operations, and the periods in which none was acknowledged. */
 import type { ElectionRow, OperationBucket, OperationRow } from '../../../../src-main/api/index.ts';
+import { formatDuration } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';
 import { electionEndNs, stackSpans } from '../../../drawing/spans.ts';
-import { elapsed } from '../../../wording/figures.ts';
-import { formatDuration } from '../../../wording/time.ts';
 import type { TimelineLayout } from './layout.ts';
 
 /** A period in which clients were active but no operation was acknowledged. */
@@ -46,7 +45,7 @@ export function silentStretches(
     const text =
       waitedMs === null
         ? `nothing acknowledged for about ${formatDuration(last.toNs - first.fromNs)}`
-        : `client downtime ${elapsed(waitedMs * 1e6)}`;
+        : `client downtime ${formatDuration(waitedMs * 1e6)}`;
     stretches.push({ fromNs: first.fromNs, toNs: last.toNs, text });
   };
   for (const [position, bucket] of buckets.entries()) {

@@ -3,9 +3,10 @@
  * ballot preempted which. The exported functions return the number of shapes they drew.
  */
 import type { BallotRow, ProtocolWords } from '../../../../src-main/api/index.ts';
+import { formatMilliseconds } from '../../../../src-main/api/index.ts';
 import type { Palette } from '../../../drawing/palette.ts';
 import { textWidth } from '../../../drawing/text-width.ts';
-import { count, milliseconds } from '../../../wording/figures.ts';
+import { count } from '../../../wording/figures.ts';
 import type { BallotRun, PlacedBallot, PlacedBallots } from './ballots.ts';
 import { drawCross } from './draw-marks.ts';
 
@@ -191,7 +192,7 @@ function writePause(
   palette: Palette,
 ): number {
   const font = palette.sans(12);
-  const text = `waits ${milliseconds(pauseMs)}`;
+  const text = `waits ${formatMilliseconds(pauseMs)}`;
   const from = Math.max(endX, 0) + 2 * CROSS_ROOM_PX;
   if (pauseMs === 0 || from + textWidth(context, font, text) > pauseX - INSET_PX) return 0;
   context.fillStyle = palette.t2;

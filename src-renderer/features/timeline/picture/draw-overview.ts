@@ -1,10 +1,10 @@
 /** Draws the overview strip, which shows the whole run. */
 import type { DensityBucket, ElectionRow, FaultRow, TraceInfo } from '../../../../src-main/api/index.ts';
+import { formatTimestamp } from '../../../../src-main/api/index.ts';
 import type { Palette } from '../../../drawing/palette.ts';
 import { electionEndNs } from '../../../drawing/spans.ts';
 import type { Viewport } from '../../../drawing/viewport.ts';
 import { timeToX } from '../../../drawing/viewport.ts';
-import { formatMoment } from '../../../wording/time.ts';
 
 export interface Overview {
   readonly gutterPx: number;
@@ -59,7 +59,7 @@ export function drawOverview(context: CanvasRenderingContext2D, overview: Overvi
   context.font = palette.mono(12);
   context.fillStyle = palette.t3;
   context.fillText('0', 0, LABEL_PX);
-  const end = formatMoment(whole.toNs, 3);
+  const end = formatTimestamp(whole.toNs);
   context.fillText(end, plotPx - context.measureText(end).width - 8, LABEL_PX);
   context.restore();
 }
