@@ -58,8 +58,8 @@ export function claimValue({ value, unit }: Pick<ClaimFigure, 'value' | 'unit'>)
 
 /** Formats the condition that a claim expects: `should be at most 1,500 ms`. */
 export function claimDemand(wanted: string): string {
-  const digits = wanted.replace(/\d{4,}/g, (digits) => grouped(Number(digits)));
-  return `should be ${digits.replace(/ times$/, '×')}`;
+  const text = wanted.replace(/\d{4,}/g, (digits) => grouped(Number(digits)));
+  return `should be ${text.replace(/ times$/, '×')}`;
 }
 
 const TALLY: readonly (readonly [ClaimVerdict, string, string])[] = [

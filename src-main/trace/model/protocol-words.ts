@@ -2,6 +2,7 @@
  * The terminology of each protocol. Traces use the same field names for all protocols (`term`, `votedFor`,
  * `commit`), so that they can be processed alike, but users see the terms of the protocol that ran. Pure.
  */
+import { formatBallot } from '../../consensus/paxos/ballots.ts';
 import type { NodeId, Role, Term } from '../../consensus/replica.ts';
 import type { EventKind } from './events.ts';
 import { releasedReasonForPaxos } from './released-reasons.ts';
@@ -169,9 +170,9 @@ const PAXOS_ROLES = { ...RAFT_WORDS.roles, candidate: 'preparing' };
 export const PAXOS_WORDS: ProtocolWords = {
   term: 'ballot',
   terms: 'ballots',
-  number: ballotText,
-  named: (ballot) => `ballot ${ballotText(ballot)}`,
-  reign: (_, ballot) => ballotText(ballot),
+  number: formatBallot,
+  named: (ballot) => `ballot ${formatBallot(ballot)}`,
+  reign: (_, ballot) => formatBallot(ballot),
   numbers: ballotsIn,
   numberExamples: ['5.n2', '4.n1,5.n2', '2-5'],
   // Each ballot belongs to one node, so a node's ballots have the same colour in every round.
@@ -192,7 +193,7 @@ export const PAXOS_WORDS: ProtocolWords = {
   tie: 'without a leader because the proposers preempted each other',
   roles: PAXOS_ROLES,
   roleIn: (role, ballot) =>
-    `${PAXOS_ROLES[role]} ${role === 'candidate' ? '' : 'of '}ballot ${ballotText(ballot)}`,
+    `${PAXOS_ROLES[role]} ${role === 'candidate' ? '' : 'of '}ballot ${formatBallot(ballot)}`,
   entry: 'slot',
   entries: 'slots',
   value: 'value',
@@ -228,7 +229,7 @@ export const PAXOS_WORDS: ProtocolWords = {
     atIndex: 'at slot',
     lastIndex: 'last slot',
   },
-  reason: (text) => releasedReasonForPaxos(text, ballotText),
+  reason: (text) => releasedReasonForPaxos(text, formatBallot),
 };
 
 /**
@@ -237,7 +238,7 @@ export const PAXOS_WORDS: ProtocolWords = {
  */
 export const BASIC_PAXOS_WORDS: ProtocolWords = {
   ...PAXOS_WORDS,
-  number: (ballot) => (ballot === 0 ? '–' : ballotText(ballot)),
+  number: (ballot) => (ballot === 0 ? '–' : formatBallot(ballot)),
   named: (ballot) => (ballot === 0 ? 'no ballot yet' : PAXOS_WORDS.named(ballot)),
   isLed: false,
   contest: 'ballot',
@@ -259,11 +260,6 @@ export function cellOf({ number }: Pick<ProtocolWords, 'number'>, term: Term): T
 /** A ballot is encoded as round * ROUND + the proposer's node number (see `consensus/paxos/ballots.ts`). */
 const ROUND = 100;
 const NODES_MAX = 9;
-
-/** Formats an encoded ballot: 502 becomes `5.n2`. Returns `0` if there is no ballot yet. */
-function ballotText(ballot: Term): string {
-  return ballot === 0 ? '0' : `${Math.floor(ballot / ROUND)}.n${ballot % ROUND}`;
-}
 
 /** Parses ballots. `5.n2` and `502` mean one ballot; `5` and `2-5` mean all ballots of those rounds. */
 function ballotsIn(text: string, max: number): Term[] | null {
