@@ -12,18 +12,18 @@ interface HelpPage extends HelpPageSummary {
 
 /** The help pages by group, in reading order. The README uses the same order. */
 const TASKS: Readonly<Record<string, readonly string[]>> = {
-  Start: ['getting-started', 'reading-the-views'],
+  Start: ['getting-started', 'primer', 'reading-the-views'],
   'Watch and replay': ['investigating', 'compare', 'fork', 'report'],
-  Break: ['faults', 'scenarios', 'planted-bugs', 'simulation'],
+  'Inject faults': ['faults', 'scenarios', 'planted-bugs', 'simulation'],
   Check: ['checks'],
-  Measure: ['experiments', 'measures'],
+  Measure: ['experiments', 'measures', 'performance'],
   Exercises: ['exercises', 'teaching', 'writing-exercises'],
-  Exchange: ['exchange', 'server-logs', 'foreign-traces', 'trace-format'],
-  Reference: ['command-line', 'raft', 'paxos', 'raft-and-paxos', 'papers'],
-  'How it is built': ['architecture', 'extending'],
+  'Import and export': ['exchange', 'server-logs', 'foreign-traces', 'trace-format'],
+  Reference: ['command-line', 'raft', 'paxos', 'raft-and-paxos', 'limits', 'glossary', 'papers'],
+  Development: ['architecture', 'extending'],
 };
 /** The group for pages that are not listed in `TASKS`. */
-const LAST = 'How it is built';
+const LAST = 'Development';
 /** Matches the comments that mark generated sections. */
 const MARKS = /^<!-- .* -->\n/gm;
 const PICTURE = /!\[([^\]]*)\]\((images\/[\w-]+)\.png\)/g;

@@ -17,15 +17,10 @@ export function commandText(command: string): string {
   return `${isCheckout() ? IN_CHECKOUT : INSTALLED} ${command}`;
 }
 
-/** Matches the shorthand `lab` before a subcommand, at the start of inline code, a line or a table cell. */
-const SHORT = /(^|`|\| )lab (?=[a-z-]+\b)/gm;
-
-/** Rewrites the commands in a manual page for an installed copy. */
-export function asInstalled(text: string): string {
-  return text.replaceAll(IN_CHECKOUT, INSTALLED).replace(SHORT, `$1${INSTALLED} `);
-}
+/** Matches the command before a subcommand, at the start of inline code or of a line. */
+const COMMAND_IN_MANUAL = /(^ *|`)quorum-lab (?=[a-z-]+\b)/gm;
 
 /** Rewrites the commands in a manual page, so that they work as shown for this copy. */
 export function asTypedHere(text: string): string {
-  return isCheckout() ? text.replace(SHORT, `$1${IN_CHECKOUT} `) : asInstalled(text);
+  return isCheckout() ? text.replace(COMMAND_IN_MANUAL, `$1${IN_CHECKOUT} `) : text;
 }

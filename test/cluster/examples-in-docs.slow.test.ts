@@ -105,7 +105,7 @@ describe('the commands of the manual', () => {
         continue;
       }
       const short = SHORTER.reduce((line, [from, to]) => line.replace(from, to), command);
-      const args = short.replace(/^(?:npm run -s lab --|lab) /, '').split(' ');
+      const args = short.replace(/^quorum-lab /, '').split(' ');
       const { code, said } = await runIn(folder, args);
       expect({ command, code, said }).toMatchObject({
         code: FINDS.some((one) => command.endsWith(one)) ? 1 : 0,

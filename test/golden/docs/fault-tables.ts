@@ -46,7 +46,7 @@ function sectionOf(type: FaultType, schema: z.ZodType): string {
   const parameters = parametersOf(schema);
   const told = parameters === '' ? [] : [`Parameters: ${parameters}.`];
   const { does, promised } = FAULT_NOTES[type];
-  return [`**Does.** ${does}`, [...told, ...inWindow].join(' '), `**Promised.** ${promised}`].join('\n\n');
+  return [`**Effect.** ${does}`, [...told, ...inWindow].join(' '), `**Guarantee.** ${promised}`].join('\n\n');
 }
 
 function distributions(): string {

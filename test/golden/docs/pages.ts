@@ -27,10 +27,5 @@ export async function pageText(name: string): Promise<string> {
   return formatted(file, text);
 }
 
-/** Words that somebody wrote: all but the generated parts. */
-export function wordsByHand(name: string): number {
-  return pageInFile(name).replaceAll(GENERATED, '').split(/\s+/).filter(Boolean).length;
-}
-
 if (process.argv[1] === import.meta.filename)
   for (const name of pageNames) writeFileSync(path.join(FOLDER, name), await pageText(name));

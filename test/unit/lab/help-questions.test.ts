@@ -15,11 +15,11 @@ it.each([
   ['cut one direction of a link', 'faults#cut-one-direction-of-a-link'],
   ['what does unknown mean', 'checks'],
   ['run 1,000 trials', 'experiments#set-the-number-of-trials'],
-  ['where are my traces', 'getting-started#where-are-traces-kept'],
+  ['where are my traces', 'getting-started#where-are-traces-stored'],
   ['write through one node', 'reading-the-views#write-through-one-node'],
   ['send a run to a colleague', 'exchange#send-a-run-to-a-colleague'],
   ['why was there no leader', 'investigating#why-was-there-no-leader'],
-  ['set my own timeouts', 'raft#set-timeouts-of-your-own'],
+  ['set my own timeouts', 'raft#set-your-own-timeouts'],
   ['import a jepsen history', 'exchange#import-a-jepsen-history'],
   ['undo a fault', 'faults#how-to-undo-a-fault'],
   // In words of people who had not read the manual.
@@ -27,18 +27,18 @@ it.each([
   ['verdict unknown', 'checks'],
   ['run 1000 trials', 'experiments#set-the-number-of-trials'],
   ['number of trials experiment', 'experiments#set-the-number-of-trials'],
-  ['where are my trace files on disk', 'getting-started#where-are-traces-kept'],
-  ['trace folder location', 'getting-started#where-are-traces-kept'],
+  ['where are my trace files on disk', 'getting-started#where-are-traces-stored'],
+  ['trace folder location', 'getting-started#where-are-traces-stored'],
   ['send a write to a specific node', 'reading-the-views#write-through-one-node'],
   ['share a run with someone else', 'exchange#send-a-run-to-a-colleague'],
   ['why no leader for seconds', 'investigating#why-was-there-no-leader'],
-  ['set custom election timeout', 'raft#set-timeouts-of-your-own'],
+  ['set custom election timeout', 'raft#set-your-own-timeouts'],
   ['load jepsen history file', 'exchange#import-a-jepsen-history'],
   ['remove a fault', 'faults#how-to-undo-a-fault'],
   ['lose messages one way', 'faults#cut-one-direction-of-a-link'],
   ['repeat 1000 times', 'experiments#set-the-number-of-trials'],
-  ['where are recordings saved', 'getting-started#where-are-traces-kept'],
-  ['change election timeout', 'raft#set-timeouts-of-your-own'],
+  ['where are recordings saved', 'getting-started#where-are-traces-stored'],
+  ['change election timeout', 'raft#set-your-own-timeouts'],
   ['repair the cluster', 'faults#how-to-undo-a-fault'],
   ['fix everything again', 'faults#how-to-undo-a-fault'],
   ['heal', 'faults#how-to-undo-a-fault'],
@@ -46,8 +46,22 @@ it.each([
   ['asymmetric partition', 'faults#cut-one-direction-of-a-link'],
   ['send a put to a specific member', 'reading-the-views#write-through-one-node'],
   ['write to a follower', 'reading-the-views#write-through-one-node'],
-  ['data directory', 'getting-started#where-are-traces-kept'],
+  ['data directory', 'getting-started#where-are-traces-stored'],
 ])('%s: %s', (typed, answer) => {
   const found = findSections(index, typed, SEEN).map(({ id, page }) => (answer.includes('#') ? id : page));
   expect(found).toContain(answer);
+});
+
+it.each([
+  ['failover', 'primer'],
+  ['heartbeat', 'primer'],
+  ['fsync', 'primer'],
+  ['split brain', 'primer'],
+  ['backoff', 'paxos'],
+  ['throughput', 'performance'],
+  ['linearizability', 'checks'],
+  ['export', 'exchange'],
+  ['quorum', 'primer'],
+])('ranks the page that explains "%s" first', (term, page) => {
+  expect(findSections(index, term, 1)).toMatchObject([{ page }]);
 });

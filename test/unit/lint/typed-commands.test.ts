@@ -4,7 +4,7 @@ import { Linter } from 'eslint';
 import tseslint from 'typescript-eslint';
 import { describe, expect, it } from 'vitest';
 import vueParser from 'vue-eslint-parser';
-import { asInstalled } from '../../../src-main/runtime/started-as.ts';
+
 import { typedCommands } from '../../lint/typed-commands.ts';
 
 /** The words that a reader of `code` could not type. */
@@ -45,10 +45,10 @@ describe('the shipped pages', () => {
   const pages = readdirSync(folder).filter((name) => name.endsWith('.md'));
 
   it.each(pages)('%s names commands that whoever installed the lab can type', (name) => {
-    const text = asInstalled(readFileSync(path.join(folder, name), 'utf8'));
+    const text = readFileSync(path.join(folder, name), 'utf8');
     const wrong = text
       .split(/\n{2,}|(?<=[.:]) |\n(?=[-|])/)
-      .filter((part) => /\bnpm (?:start|run|ci|test)\b|`lab |^ *lab [a-z]/m.test(part))
+      .filter((part) => /\bnpm (?:start|run|ci|test)\b|`lab |^ *lab (?:run|trace|check)\b/m.test(part))
       .filter((part) => !/\bcheckout\b/.test(part));
     expect(wrong).toEqual([]);
   });

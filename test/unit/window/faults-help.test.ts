@@ -29,7 +29,7 @@ describe('the page of faults', () => {
     'says of %s what it does, what is promised and what to look for',
     (type) => {
       const section = sections.get(type) ?? '';
-      for (const part of ['**Does.**', '**Promised.**', '**Look for.**'])
+      for (const part of ['**Effect.**', '**Guarantee.**', '**Look for.**'])
         expect(section.split(`\n${part} `).length, part).toBe(2);
     },
   );
