@@ -28,7 +28,7 @@ function parametersOf(schema: z.ZodType): string {
 }
 
 function valuesOf(form: Form): string {
-  if (form.oneOf !== undefined) return '[a time](#how-long-something-takes)';
+  if (form.oneOf !== undefined) return '[a time](#delay-distributions)';
   if (form.type === 'array') return 'types';
   if (form.enum !== undefined)
     return form.enum.length > CHOICES_MAX
